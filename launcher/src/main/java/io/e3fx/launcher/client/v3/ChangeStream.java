@@ -16,6 +16,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -82,6 +83,16 @@ final class ChangeStream implements WatchStream {
             return opened.answer().next();
         } catch (GrpcException refusal) {
             close();
+            if (refusal.status() == GrpcException.RESOURCE_EXHAUSTED) {
+                // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
+                // response again.
+                throw GrpcErrors.refused(
+                        ErrorCode.EVENT_INDEX_CLEARED,
+                        refusal.text(),
+                        start.value().key(),
+                        0,
+                        endpoint);
+            }
             throw new UnavailableException(
                     List.of(Attempt.of(endpoint, new IOException(refusal.text()))), refusal);
         } catch (IOException e) {
@@ -166,11 +177,8 @@ final class ChangeStream implements WatchStream {
             Optional<KeyValue> own = own(directory);
             if (own.isPresent()) {
                 KeyValue now = own.get().toBuilder().setModRevision(revision).build();
-                ready.add(
-                        new Event(
-                                Action.SET,
-                                Pairs.key(directory, now, Optional.empty()),
-                                Optional.empty()));
+                Optional<Duration> left = new KeyExpirations(calls).left(now.getLease());
+                ready.add(new Event(Action.SET, Pairs.key(directory, now, left), Optional.empty()));
                 return;
             }
         }

@@ -100,7 +100,7 @@ final class DirectoryRead {
                 }
             }
             hasMore = page.getMore();
-            limit = used < page.getKvsCount() ? FIRST_PAGE : limit * 10;
+            limit = used < page.getKvsCount() ? FIRST_PAGE : Math.min(limit * 10, LARGEST_PAGE);
         }
         found(ByteString.EMPTY);
     }

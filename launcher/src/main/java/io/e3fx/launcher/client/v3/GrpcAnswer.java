@@ -1,7 +1,6 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
 final class GrpcAnswer<A extends Message> implements AutoCloseable {
@@ -24,16 +24,17 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
     private final Request request;
     private final Response response;
     private final InputStream body;
-    private final Parser<A> parser;
+    private final V3Method<A> rpc;
     private final long maxBytes;
     private volatile boolean isClosed;
+    private @Nullable WatchFragments fragments;
 
     GrpcAnswer(
-            Request request, Response response, InputStream body, Parser<A> parser, long maxBytes) {
+            Request request, Response response, InputStream body, V3Method<A> rpc, long maxBytes) {
         this.request = request;
         this.response = response;
         this.body = body;
-        this.parser = parser;
+        this.rpc = rpc;
         this.maxBytes = maxBytes;
     }
 
@@ -43,6 +44,9 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
      * @return absent at the end
      */
     Optional<A> next() throws IOException, GrpcException {
+        if (fragments != null && fragments.hasNext()) {
+            return Optional.of(rpc.parser().parseFrom(fragments.next()));
+        }
         byte[] prefix = new byte[PREFIX_BYTES];
         int read = read(prefix);
         if (read == 0) {
@@ -53,6 +57,10 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
             throw new EOFException("not a message of gRPC");
         }
         int length = ByteBuffer.wrap(prefix).getInt(1);
+        if (length > WatchFragments.FRAGMENT_BYTES && rpc.equals(V3Method.WATCH)) {
+            fragments = new WatchFragments(body, length, maxBytes);
+            return next();
+        }
         if (length < 0 || length > maxBytes) {
             throw new IOException("an answer of more than " + maxBytes + " bytes");
         }
@@ -60,7 +68,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         if (read(message) < length) {
             throw new EOFException("the answer ended in the midst of a message");
         }
-        return Optional.of(parser.parseFrom(message));
+        return Optional.of(rpc.parser().parseFrom(message));
     }
 
     /** Never asks for no bytes, as {@link InputStream#readNBytes(int)} may: Jetty's stream would wait for more. */

@@ -205,11 +205,7 @@ final class GrpcTransport implements AutoCloseable {
                 throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
             }
             return new GrpcAnswer<>(
-                    request,
-                    response,
-                    listener.getInputStream(),
-                    rpc.parser(),
-                    limits.maxReplyBytes());
+                    request, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
         } catch (InterruptedException e) {
             var _ = request.abort(e);
             throw e;

@@ -293,8 +293,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                                                         .setKey(range.key())
                                                         .setRangeEnd(range.rangeEnd())
                                                         .setStartRevision(since)
-                                                        .setPrevKv(true)
-                                                        .setFragment(true))
+                                                        .setPrevKv(true))
                                         .build())
                         .toList();
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, questions);

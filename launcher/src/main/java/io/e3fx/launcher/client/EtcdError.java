@@ -34,6 +34,11 @@ public record EtcdError(
         return errorCode.isPresent() && errorCode.getAsInt() == code;
     }
 
+    /** Whether a v3 request named a lease that has expired, was revoked or never existed. */
+    public boolean isLeaseNotFound() {
+        return message.endsWith("lease not found");
+    }
+
     /** For people: {@code 100: Key not found (/foo) [7]}, the form of etcdctl; without a number the message alone. */
     @Override
     public String toString() {

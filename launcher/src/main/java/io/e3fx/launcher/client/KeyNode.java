@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param nodes the children that were listed; hidden ones (names beginning with {@code _}) never are
  * @param modifiedIndex the index of its last change; 0 for the root
  * @param createdIndex the index at which it was made; 0 for the root
+ * @param lease the ID of its v3 lease; 0: none. A key with a lease expires even if its TTL was not read
  */
 public record KeyNode(
         String key,
@@ -27,10 +28,39 @@ public record KeyNode(
         Optional<Duration> ttl,
         List<KeyNode> nodes,
         long modifiedIndex,
-        long createdIndex) {
+        long createdIndex,
+        long lease) {
 
     public KeyNode {
         nodes = List.copyOf(nodes);
+    }
+
+    /** A node without a lease. */
+    public KeyNode(
+            String key,
+            Optional<String> value,
+            boolean isDirectory,
+            Optional<Instant> expiration,
+            Optional<Duration> ttl,
+            List<KeyNode> nodes,
+            long modifiedIndex,
+            long createdIndex) {
+        this(key, value, isDirectory, expiration, ttl, nodes, modifiedIndex, createdIndex, 0);
+    }
+
+    /** Whether it has a lease or a TTL. */
+    public boolean expires() {
+        return lease != 0 || expiration.isPresent();
+    }
+
+    /** The remaining TTL, at least one second for a key that is about to expire; absent if it has none or is unknown. */
+    public Optional<Duration> remainingTtl() {
+        return ttl.or(() -> expiration.map(_ -> Duration.ofSeconds(1)));
+    }
+
+    /** What a write in the same cluster needs to give a key this node's lease or TTL. */
+    public Ttl sameTtl() {
+        return lease != 0 ? new Ttl.OnLease(lease) : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
     }
 
     /** The part of the key behind its last slash; empty for the root. */

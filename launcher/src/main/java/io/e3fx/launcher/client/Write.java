@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** One request that changes keys: everything that the v2 API can do to them. Immutable. */
 public sealed interface Write {
@@ -57,6 +58,16 @@ public sealed interface Write {
     /** Removes a directory that has nothing in it, hidden or not. */
     record DeleteDirectory(String key) implements Write {}
 
-    /** Removes a directory with all below it, hidden or not. */
-    record DeleteTree(String key) implements Write {}
+    /**
+     * Removes a directory with all below it, hidden or not.
+     *
+     * @param maxRevision v3 only: nothing is deleted if any of the keys was created or modified after this revision
+     */
+    record DeleteTree(String key, OptionalLong maxRevision) implements Write {
+
+        /** Deletes whatever the directory contains. */
+        public DeleteTree(String key) {
+            this(key, OptionalLong.empty());
+        }
+    }
 }

@@ -275,6 +275,8 @@ public final class V2Client implements ClusterClient {
             case Write.Delete w -> delete(w.key());
             case Write.DeleteIf w -> compareAndDelete(w.key(), w.condition());
             case Write.DeleteDirectory w -> deleteDirectory(w.key());
+            case Write.DeleteTree w when w.maxRevision().isPresent() ->
+                    throw new IllegalArgumentException("the v2 API cannot compare a directory");
             case Write.DeleteTree w -> deleteRecursively(w.key());
         };
     }

@@ -28,16 +28,21 @@ final class GrpcErrors {
      * @return for the caller of the client
      * @throws ServerFaultException when another endpoint may know better
      */
-    static EtcdException of(Endpoint endpoint, boolean isRead, GrpcException refusal)
+    static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal)
             throws ServerFaultException {
         EtcdError error = error(httpStatus(refusal.status()), code(refusal), refusal.text(), "");
         return switch (refusal.status()) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
-                if (isRead) {
+                if (rpc.isRead()) {
                     throw new ServerFaultException(error);
                 }
                 yield new OutcomeUnknownException(endpoint, error);
             }
+            // These do not say that a transaction was rejected: it may have been proposed.
+            case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
+                    rpc.equals(V3Method.TXN) && !error.is(ErrorCode.UNAUTHORIZED)
+                            ? new OutcomeUnknownException(endpoint, error)
+                            : new RefusedException(error, endpoint);
             case GrpcException.UNIMPLEMENTED ->
                     new UnexpectedReplyException(endpoint, error.httpStatus(), refusal.text());
             default -> new RefusedException(error, endpoint);

@@ -3,6 +3,8 @@ package io.e3fx.launcher.client.v3;
 /** A member answered with another status than that of success. */
 final class GrpcException extends Exception {
 
+    static final int CANCELLED = 1;
+    static final int UNKNOWN = 2;
     static final int INVALID_ARGUMENT = 3;
     static final int DEADLINE_EXCEEDED = 4;
     static final int NOT_FOUND = 5;
@@ -11,6 +13,7 @@ final class GrpcException extends Exception {
     static final int FAILED_PRECONDITION = 9;
     static final int OUT_OF_RANGE = 11;
     static final int UNIMPLEMENTED = 12;
+    static final int INTERNAL = 13;
     static final int UNAVAILABLE = 14;
     static final int UNAUTHENTICATED = 16;
 

@@ -20,7 +20,7 @@ final class KeyExpirations {
         this.calls = calls;
     }
 
-    /** How long the keys of a lease have left; absent without a lease, or when nothing is left. */
+    /** How long the keys of a lease have left; absent without a lease, or without permission to read it. */
     Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
         if (lease == 0) {
             return Optional.empty();
@@ -41,7 +41,8 @@ final class KeyExpirations {
                                     LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
                             .value()
                             .getTTL();
-            return Optional.of(Duration.ofSeconds(seconds)).filter(Duration::isPositive);
+            // etcd reports 0 in the last second, and less once the lease has expired.
+            return Optional.of(Duration.ofSeconds(Math.max(1, seconds)));
         } catch (RefusedException _) {
             // A user may see keys and not their leases.
             return Optional.empty();

@@ -52,7 +52,8 @@ final class Pairs {
                 left,
                 List.of(),
                 pair.getModRevision(),
-                pair.getCreateRevision());
+                pair.getCreateRevision(),
+                pair.getLease());
     }
 
     /**

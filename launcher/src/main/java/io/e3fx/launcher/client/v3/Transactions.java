@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -95,14 +96,7 @@ final class Transactions {
                                             .orElseGet(() -> List.of(isThere(w, true)))));
             case Write.Delete w -> Optional.of(deletion(w, List.of(isThere(w, true))));
             case Write.DeleteIf w -> Optional.of(deletion(w, conditions(w.key(), w.condition())));
-            case Write.DeleteTree w -> {
-                ByteRange below = ByteRange.below(KeyNames.prefix(w.key()));
-                yield Optional.of(
-                        TxnRequest.newBuilder()
-                                .addSuccess(deletion(below.key(), below.rangeEnd()))
-                                .addSuccess(deletion(KeyNames.key(w.key()), ByteString.EMPTY))
-                                .build());
-            }
+            case Write.DeleteTree w -> Optional.of(treeDeletion(w, true));
             case Write.CreateInOrder _,
                     Write.DeleteDirectory _,
                     Write.CreateDirectory _,
@@ -205,28 +199,49 @@ final class Transactions {
             throws EtcdException, InterruptedException {
         long seconds = seconds(write);
         long lease = seconds == 0 ? 0 : KeyExpirations.grant(calls, seconds);
-        boolean isDone = false;
+        Reply<TxnResponse> reply;
         try {
-            Reply<TxnResponse> reply = run(write, lease);
-            isDone = true;
-            PutResponse done = reply.value().getResponses(0).getResponsePut();
-            Optional<KeyValue> before =
-                    done.hasPrevKv() ? Optional.of(done.getPrevKv()) : Optional.empty();
-            Optional<Duration> leftBefore = left(before.map(KeyValue::getLease).orElse(0L));
-            Optional<Duration> left =
-                    switch (ttl) {
-                        case Ttl.Forever _ -> Optional.empty();
-                        case Ttl.Seconds time -> Optional.of(Duration.ofSeconds(time.seconds()));
-                        case Ttl.OnLease there -> left(there.lease());
-                        case Ttl.Unchanged same ->
-                                same.left().map(time -> Duration.ofSeconds(time.seconds()));
-                    };
-            return reply.map(answer -> event(write.key(), value, left, before, leftBefore, answer));
-        } finally {
-            if (!isDone && lease != 0) {
+            reply = run(write, lease);
+        } catch (RefusedException rejected) {
+            // Only after a rejection: if the put was applied, revoking its lease would delete the
+            // key.
+            if (lease != 0) {
                 KeyExpirations.drop(calls, lease);
             }
+            throw rejected;
         }
+        PutResponse done = reply.value().getResponses(0).getResponsePut();
+        Optional<KeyValue> before =
+                done.hasPrevKv() ? Optional.of(done.getPrevKv()) : Optional.empty();
+        long leaseBefore = before.map(KeyValue::getLease).orElse(0L);
+        long leaseAfter =
+                switch (ttl) {
+                    case Ttl.Forever _, Ttl.Seconds _ -> lease;
+                    case Ttl.OnLease existing -> existing.lease();
+                    case Ttl.Unchanged _ -> leaseBefore;
+                };
+        Optional<Duration> leftBefore = left(leaseBefore);
+        Optional<Duration> left =
+                switch (ttl) {
+                    case Ttl.Forever _ -> Optional.empty();
+                    case Ttl.Seconds _ -> Optional.of(Duration.ofSeconds(seconds));
+                    case Ttl.OnLease existing -> left(existing.lease());
+                    case Ttl.Unchanged _ -> leftBefore;
+                };
+        long revision = reply.value().getHeader().getRevision();
+        KeyValue after =
+                KeyValue.newBuilder()
+                        .setValue(
+                                value.map(Transactions::bytes).orElse(done.getPrevKv().getValue()))
+                        .setModRevision(revision)
+                        .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision))
+                        .setLease(leaseAfter)
+                        .build();
+        return reply.map(_ ->
+                new Event(
+                        before.isPresent() ? Action.SET : Action.CREATE,
+                        Pairs.key(write.key(), after, left),
+                        before.map(was -> Pairs.key(write.key(), was, leftBefore))));
     }
 
     /** The time that is left for a written key whose lease is still there. */
@@ -239,30 +254,6 @@ final class Transactions {
         }
     }
 
-    private static Event event(
-            String path,
-            Optional<String> value,
-            Optional<Duration> left,
-            Optional<KeyValue> before,
-            Optional<Duration> leftBefore,
-            TxnResponse answer) {
-        long revision = answer.getHeader().getRevision();
-        ByteString now =
-                value.map(Transactions::bytes)
-                        .or(() -> before.map(KeyValue::getValue))
-                        .orElse(ByteString.EMPTY);
-        KeyValue pair =
-                KeyValue.newBuilder()
-                        .setValue(now)
-                        .setModRevision(revision)
-                        .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision))
-                        .build();
-        return new Event(
-                before.isPresent() ? Action.SET : Action.CREATE,
-                Pairs.key(path, pair, left),
-                before.map(was -> Pairs.key(path, was, leftBefore)));
-    }
-
     /** Names the key by the next revision, and tries again when another write has taken that name. */
     private Reply<Event> createInOrder(Write.CreateInOrder write)
             throws EtcdException, InterruptedException {
@@ -273,7 +264,7 @@ final class Transactions {
             Write.Create create = new Write.Create(path, write.value(), write.ttl());
             try {
                 return write(create);
-            } catch (io.e3fx.launcher.client.RefusedException refused) {
+            } catch (RefusedException refused) {
                 if (!refused.error().is(ErrorCode.KEY_EXISTS)) {
                     throw refused;
                 }
@@ -300,9 +291,20 @@ final class Transactions {
     }
 
     /** Removes a directory, and the key with the directory's own name, which is shown in it. */
-    private Reply<Event> deleteTree(Write write) throws EtcdException, InterruptedException {
+    private Reply<Event> deleteTree(Write.DeleteTree write)
+            throws EtcdException, InterruptedException {
         String path = write.key();
-        Reply<TxnResponse> reply = calls.ask(V3Method.TXN, request(write, 0).orElseThrow());
+        // A permission on the prefix "/a/" does not cover the key "/a".
+        boolean withOwnKey = !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
+        Reply<TxnResponse> reply = calls.ask(V3Method.TXN, treeDeletion(write, withOwnKey));
+        if (!reply.value().getSucceeded()) {
+            throw GrpcErrors.refused(
+                    ErrorCode.COMPARE_FAILED,
+                    "Compare failed",
+                    path,
+                    reply.etcdIndex().orElse(0),
+                    reply.endpoint());
+        }
         long deleted =
                 reply.value().getResponsesList().stream()
                         .mapToLong(one -> one.getResponseDeleteRange().getDeleted())
@@ -311,6 +313,28 @@ final class Transactions {
             throw GrpcErrors.notFound(path, reply.etcdIndex().orElse(0), reply.endpoint());
         }
         return reply.map(answer -> removed(path, answer.getHeader().getRevision()));
+    }
+
+    private static TxnRequest treeDeletion(Write.DeleteTree write, boolean withOwnKey) {
+        ByteRange below = ByteRange.below(KeyNames.prefix(write.key()));
+        TxnRequest.Builder transaction =
+                TxnRequest.newBuilder().addSuccess(deletion(below.key(), below.rangeEnd()));
+        if (withOwnKey) {
+            transaction.addSuccess(deletion(KeyNames.key(write.key()), ByteString.EMPTY));
+        }
+        if (write.maxRevision().isPresent()) {
+            for (RequestOp operation : transaction.getSuccessList()) {
+                DeleteRangeRequest range = operation.getRequestDeleteRange();
+                transaction.addCompare(
+                        Compare.newBuilder()
+                                .setKey(range.getKey())
+                                .setRangeEnd(range.getRangeEnd())
+                                .setTarget(Compare.CompareTarget.MOD)
+                                .setResult(Compare.CompareResult.LESS)
+                                .setModRevision(write.maxRevision().getAsLong() + 1));
+            }
+        }
+        return transaction.build();
     }
 
     private static RequestOp deletion(ByteString key, ByteString rangeEnd) {

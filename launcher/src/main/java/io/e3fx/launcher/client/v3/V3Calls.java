@@ -156,7 +156,7 @@ final class V3Calls {
                 return call.run(login.token(endpoint));
             }
         } catch (GrpcException refusal) {
-            throw GrpcErrors.of(endpoint, rpc.isRead(), refusal);
+            throw GrpcErrors.of(endpoint, rpc, refusal);
         } catch (OtherClusterException e) {
             throw e;
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.cluster.ClusterFixture;
@@ -41,8 +42,10 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -337,6 +340,17 @@ class V3ClientIT {
             user.write(new Write.Delete("/app/mine/a"));
             user.write(new Write.Delete("/app/mine/b"));
             user.write(new Write.DeleteDirectory("/app/mine"));
+
+            long revision =
+                    user.write(new Write.Set("/app/mine/c", "3", Ttl.NONE))
+                            .etcdIndex()
+                            .orElseThrow();
+            refused(
+                    user,
+                    new Write.DeleteTree("/app/mine", OptionalLong.of(revision - 1)),
+                    ErrorCode.COMPARE_FAILED);
+            user.write(new Write.DeleteTree("/app/mine", OptionalLong.of(revision)));
+            assertThat(list(user, "/").names()).isEmpty();
         }
     }
 
@@ -391,6 +405,46 @@ class V3ClientIT {
         calls.ask(
                 auth("AuthEnable", AuthEnableResponse.parser()),
                 AuthEnableRequest.getDefaultInstance());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLargeDirectoryIsReadInBoundedPagesAndWatchedWithoutFragments(Kind kind) throws Exception {
+        int count = 3000;
+        V3Client writer = connect(kind);
+        for (int first = 0; first < count; first += 100) {
+            TxnRequest.Builder batch = TxnRequest.newBuilder();
+            for (int i = first; i < first + 100; i++) {
+                batch.addSuccess(op("/large/" + i, "v".repeat(1000)));
+            }
+            writer.calls().ask(V3Method.TXN, batch.build());
+        }
+        List<String> requests = new ArrayList<>();
+        V3Client client =
+                connect(
+                        kind,
+                        ClientOptions.defaults()
+                                .withListener((_, _, body) -> body.ifPresent(requests::add)));
+        Children children = new Children();
+        children.wantsValues = true;
+        client.list("/large", children);
+        assertThat(children.nodes).hasSize(count);
+        assertThat(requests)
+                .filteredOn(body -> body.contains("range_end"))
+                .hasSizeGreaterThan(10)
+                .allMatch(body -> body.matches(".*\"limit\":\"[12]00\".*"));
+
+        try (WatchStream watch = client.follow("/large", 0)) {
+            writer.write(new Write.DeleteTree("/large"));
+            for (KeyNode child :
+                    children.nodes.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
+                assertThat(watch.next().orElseThrow().prevNode()).contains(child);
+            }
+        }
+        List<Event> history = new ArrayList<>();
+        client.past("/large", Watch.Scope.SUBTREE, history::add);
+        assertThat(history).hasSize(2 * count);
+        assertThat(requests).noneMatch(body -> body.contains("fragment"));
     }
 
     private static <A extends Message> V3Method<A> auth(
@@ -464,6 +518,7 @@ class V3ClientIT {
         private final List<KeyNode> nodes = new ArrayList<>();
         private KeyNode itself;
         private long bytes;
+        private boolean wantsValues;
 
         List<String> names() {
             return nodes.stream()
@@ -488,7 +543,7 @@ class V3ClientIT {
 
         @Override
         public boolean wantsValues() {
-            return false;
+            return wantsValues;
         }
     }
 }

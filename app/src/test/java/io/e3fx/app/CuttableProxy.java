@@ -8,9 +8,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /** The way to a member, which a test can cut and mend: hands bytes on from a port of its own. Thread-safe. */
-final class CuttableProxy implements AutoCloseable {
+public final class CuttableProxy implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -18,15 +19,16 @@ final class CuttableProxy implements AutoCloseable {
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private volatile int serverPort;
     private volatile boolean isCut;
+    private volatile BooleanSupplier dropsResponse = () -> false;
 
     /** A cable that ends nowhere yet. */
-    CuttableProxy() throws IOException {
+    public CuttableProxy() throws IOException {
         this.front = new ServerSocket(OneMember.freePort(), 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
     /** Leads to this port of the machine from now on. */
-    void connect(int port) {
+    public void connect(int port) {
         this.serverPort = port;
     }
 
@@ -34,7 +36,7 @@ final class CuttableProxy implements AutoCloseable {
         return front.getLocalPort();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port();
     }
 
@@ -42,6 +44,11 @@ final class CuttableProxy implements AutoCloseable {
     void cut() {
         isCut = true;
         open.forEach(CuttableProxy::closeQuietly);
+    }
+
+    /** Closes a connection instead of forwarding response bytes while the condition holds. */
+    public void dropResponseIf(BooleanSupplier condition) {
+        dropsResponse = condition;
     }
 
     /** Takes connections again. */
@@ -66,21 +73,24 @@ final class CuttableProxy implements AutoCloseable {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 open.add(client);
                 open.add(server);
-                Thread.ofVirtual().start(() -> copy(client, server));
-                Thread.ofVirtual().start(() -> copy(server, client));
+                Thread.ofVirtual().start(() -> copy(client, server, false));
+                Thread.ofVirtual().start(() -> copy(server, client, true));
             } catch (IOException _) {
                 // No member yet, or no more.
             }
         }
     }
 
-    private void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to, boolean isResponse) {
         try (from;
                 to) {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = in.read(buffer); count >= 0 && !isCut; count = in.read(buffer)) {
+                if (isResponse && dropsResponse.getAsBoolean()) {
+                    return;
+                }
                 out.write(buffer, 0, count);
             }
         } catch (IOException _) {

@@ -68,7 +68,7 @@ class OurV3ScenariosIT extends V3Scenarios {
         Driver.curl("-XPUT", keys + "900", "-d", "value=1", "-d", "ttl=900");
         Driver.curl("-XPUT", keys + "300", "-d", "value=1", "-d", "ttl=300");
         openPage(ApiVersion.V2);
-        extendAndKeepWhatEnds();
+        extendAndKeepWhatEnds(() -> {});
     }
 
     private boolean isTimed(String key) {

@@ -14,21 +14,21 @@ import java.util.regex.Pattern;
  *
  * @param options of curl, for a server that wants to know who asks
  */
-record V3Curl(String url, List<String> options) {
+public record V3Curl(String url, List<String> options) {
 
     private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]*)\"");
 
-    void put(String key, String value) {
+    public void put(String key, String value) {
         ask("kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value)));
     }
 
     /** The value; empty where there is none. */
-    String get(String key) {
+    public String get(String key) {
         Matcher value = VALUE.matcher(ask("kv/range", "{\"key\":\"%s\"}".formatted(base64(key))));
         return value.find() ? new String(Base64.getDecoder().decode(value.group(1)), UTF_8) : "";
     }
 
-    String ask(String method, String question) {
+    public String ask(String method, String question) {
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of(url + "/v3/" + method, "-d", question));
         String answer = Driver.curl(arguments.toArray(String[]::new));
@@ -36,7 +36,7 @@ record V3Curl(String url, List<String> options) {
         return answer;
     }
 
-    static String base64(String text) {
+    public static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 }

@@ -108,11 +108,15 @@ abstract class V3LeaseScenarios {
         }
         put("/stays", "1");
         connect();
-        extendAndKeepWhatEnds();
+        extendAndKeepWhatEnds(() -> {
+            driver.await("the warning", () -> driver.showsPartly("is attached to lease"));
+            assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+            driver.click("#dialog-action");
+        });
     }
 
     /** There are {@code /session/900} and {@code /session/300}, which end after so many seconds. */
-    final void extendAndKeepWhatEnds() {
+    final void extendAndKeepWhatEnds(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));
         driver.await(
                 "the next end first",
@@ -120,12 +124,15 @@ abstract class V3LeaseScenarios {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.robot().clickOn(driver.label("/session/300"));
         driver.click("#search-extend");
+        confirm.run();
         driver.await(
                 "it has an hour more",
                 () -> ending().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
+        confirm.run();
         driver.await("it has no end any more", () -> ending().equals(List.of("/session/900")));
         driver.await("nor in the details", () -> timeLeft().equals("Permanent"));
+        assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();
     }
 
     @Test

@@ -126,8 +126,11 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.reveal(KeyNames.path("app", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.await("the keys", () -> driver.showsPartly("Delete 3 keys"));
+        put("app:late", "kept");
         driver.click("#dialog-action");
         driver.await("deleted", () -> get("app:data:host").isEmpty());
+        driver.await("the report", () -> driver.showsPartly("3 of 4 done"));
+        assertThat(get("app:late")).isEqualTo("kept");
         assertThat(get("web/one")).isEqualTo("1");
     }
 
@@ -156,7 +159,7 @@ abstract class V3Scenarios extends V3LeaseScenarios {
 
         driver.reveal("/old");
         driver.click("#bring-back");
-        driver.await("both keys", () -> driver.showsPartly("2 keys will be made again"));
+        driver.await("both keys", () -> driver.showsPartly("2 keys (2 bytes) will be restored"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await(

@@ -114,7 +114,7 @@ public record Change(
                             : new Write.DeleteIf(key, same(node)));
         }
         KeyNode node = after.get();
-        Ttl ttl = node.ttl().map(Ttl::of).orElse(Ttl.NONE);
+        Ttl ttl = node.sameTtl();
         boolean isNew = before.isEmpty() || before.get().isDirectory() != node.isDirectory();
         if (node.isDirectory()) {
             return Optional.of(

@@ -69,6 +69,8 @@ public final class ChangeTexts {
             case TaskFailure.InTheWay(_, KeyNode there) -> inTheWay(there, texts);
             case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
             case TaskFailure.RanOut _ -> texts.get("trouble.ranOut");
+            case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
+            case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
             case TaskFailure.Impossible(_, UndoRefusal obstacle) ->
                     texts.get("obstacle." + obstacle);

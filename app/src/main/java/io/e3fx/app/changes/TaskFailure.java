@@ -35,6 +35,12 @@ public sealed interface TaskFailure {
     /** Its time to live ran out before it was its turn. */
     record RanOut(String key) implements TaskFailure {}
 
+    /** It has a lease whose TTL could not be read. */
+    record UnknownTtl(String key) implements TaskFailure {}
+
+    /** It has no TTL to extend. */
+    record Permanent(String key) implements TaskFailure {}
+
     /** Writing it would destroy bytes that were not shown. */
     record LostBytes(String key) implements TaskFailure {}
 
@@ -56,6 +62,8 @@ public sealed interface TaskFailure {
                     InTheWay _,
                     HiddenRemain _,
                     RanOut _,
+                    UnknownTtl _,
+                    Permanent _,
                     LostBytes _,
                     Impossible _,
                     Unknown _ ->

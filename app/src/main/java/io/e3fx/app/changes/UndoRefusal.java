@@ -1,6 +1,6 @@
 package io.e3fx.app.changes;
 
-/** Why a change can not be undone or redone, whatever the cluster has now. */
+/** Why a change can not be undone or redone. */
 public enum UndoRefusal {
     /** What was below the directory was too much to be read before it was removed. */
     TOO_LARGE,
@@ -10,6 +10,8 @@ public enum UndoRefusal {
     OTHER_KIND,
     /** Its time to live would be over by now. */
     EXPIRED,
+    /** The key holds a moved value that could not be written to the other path. */
+    ONLY_COPY,
     /** The request was sent and not answered. */
     OUTCOME_UNKNOWN
 }

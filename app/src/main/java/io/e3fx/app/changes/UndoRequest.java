@@ -56,6 +56,9 @@ sealed interface UndoRequest {
 
     /** Whether a key has a time that the change has left as it was. */
     private static boolean isOnlyValueOther(KeyNode from, KeyNode to) {
+        if (from.lease() != 0 || to.lease() != 0) {
+            return from.lease() == to.lease();
+        }
         return !from.value().equals(to.value())
                 && from.expiration().isPresent()
                 && to.expiration().isPresent()
@@ -102,10 +105,10 @@ sealed interface UndoRequest {
                         : new Write.Swap(to.key(), to.value().orElse(""), ttl, same));
     }
 
-    /** How long it would still live; absent when its time would be over. */
+    /** Its lease, or what would remain of its TTL; absent when that would have run out. */
     private static Optional<Ttl> timeLeft(KeyNode node, Duration since) {
-        if (node.expiration().isEmpty()) {
-            return Optional.of(Ttl.NONE);
+        if (node.lease() != 0 || !node.expires()) {
+            return Optional.of(node.sameTtl());
         }
         Duration left = node.ttl().orElse(Duration.ZERO).minus(since);
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();

@@ -11,8 +11,10 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Takes an entry of the journal back, last change first, or does it again; what someone has changed since is left. */
@@ -21,6 +23,12 @@ final class UndoRun implements Job {
     private final JournaledKeys keys;
     private final JournalEntry entry;
     private final Direction direction;
+
+    /** Values of a move that could not be written; a key that holds one of them must stay. */
+    private final Set<String> unwritten = new HashSet<>();
+
+    /** Whether a move has deleted a source without learning its value: then any target may be the only copy. */
+    private boolean isUncertain;
 
     UndoRun(JournaledKeys keys, JournalEntry entry, Direction direction) {
         this.keys = keys;
@@ -90,6 +98,26 @@ final class UndoRun implements Job {
 
     private Optional<TaskFailure> take(int item) {
         Change change = entry.items().get(item).change();
+        Optional<KeyNode> replaced = direction == Direction.UNDO ? change.after() : change.before();
+        if (replaced.flatMap(KeyNode::value)
+                .filter(value -> isUncertain || unwritten.contains(value))
+                .isPresent()) {
+            return Optional.of(new TaskFailure.Impossible(change.key(), UndoRefusal.ONLY_COPY));
+        }
+        Optional<TaskFailure> failure = take(item, change);
+        if (failure.isPresent() && entry.label().activity() == TaskLabel.Activity.MOVE) {
+            if (change.kind() == Change.Kind.UNANSWERED) {
+                isUncertain |=
+                        change.action().isRemoval()
+                                && !(keys.read(change.key()) instanceof ReadResult.Found);
+            } else if (!(failure.get() instanceof TaskFailure.Impossible)) {
+                target(change, direction).flatMap(KeyNode::value).ifPresent(unwritten::add);
+            }
+        }
+        return failure;
+    }
+
+    private Optional<TaskFailure> take(int item, Change change) {
         Journal journal = keys.keeper().journal();
         return switch (UndoRequest.of(change, direction, journal, keys.clock().instant())) {
             case UndoRequest.Impossible(UndoRefusal refusal) ->
@@ -133,6 +161,9 @@ final class UndoRun implements Job {
                     || error.is(ErrorCode.KEY_NOT_FOUND)
                     || error.is(ErrorCode.NOT_A_FILE)) {
                 return changed(change);
+            }
+            if (error.isLeaseNotFound()) {
+                return Optional.of(new TaskFailure.Impossible(change.key(), UndoRefusal.EXPIRED));
             }
             if (error.is(ErrorCode.DIRECTORY_NOT_EMPTY)) {
                 return Optional.of(new TaskFailure.HiddenRemain(change.key()));

@@ -283,7 +283,8 @@ public final class EditorViewModel {
         String key = base.key();
         String draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
-            background.run(() -> access.create(key, draft, Ttl.NONE), result -> saved(key, result));
+            background.run(
+                    () -> access.restore(key, draft, base.lease()), result -> saved(key, result));
         } else {
             Ttl ttl = remaining(base);
             background.run(

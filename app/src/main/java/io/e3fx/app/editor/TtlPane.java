@@ -164,7 +164,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
         boolean isTimed = node.expiration().isPresent();
         Nodes.show(timeBar, isTimed);
         Nodes.show(expiresRow, isTimed);
-        Nodes.show(remove, isTimed);
+        Nodes.show(steps, isTimed);
+        Nodes.show(remove, node.expires());
         if (isNewTime) {
             wholeTime =
                     node.expiration()
@@ -172,7 +173,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
                             .orElse(Duration.ZERO);
             showEnd(node.expiration());
         }
-        leaseRow.ifPresent(row -> row.show(node.expiration().map(_ -> node.key())));
+        leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires).map(KeyNode::key)));
         tick();
     }
 
@@ -189,6 +190,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private void renewed(Lease lease) {
         wholeTime = lease.granted();
+        model.renewed(lease.expiration());
         showEnd(Optional.of(lease.expiration()));
     }
 
@@ -203,7 +205,11 @@ public final class TtlPane extends VBox implements AutoCloseable {
                                 time.isNegative()
                                         ? texts.get("details.expired")
                                         : Durations.text(time))
-                        .orElse(texts.get("details.permanent")));
+                        .orElse(
+                                texts.get(
+                                        shown.get().expires()
+                                                ? "details.unknownTtl"
+                                                : "details.permanent")));
         left.ifPresent(time ->
                 timeBar.setProgress(
                         wholeTime.toMillis() <= 0

@@ -7,8 +7,10 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -41,17 +43,25 @@ public final class TtlViewModel {
     private final Background background;
     private final InstantSource clock;
     private final Runnable readAgain;
+    private final BiConsumer<String, Runnable> confirmDetach;
     private final ReadOnlyObjectWrapper<Outcome> outcome =
             new ReadOnlyObjectWrapper<>(new Outcome.Fine());
     private Optional<KeyNode> shown = Optional.empty();
+    private Optional<Instant> expiration = Optional.empty();
 
     /**
      * Nothing is shown.
      *
      * @param readAgain reads the shown key again, after it turned out to be another
+     * @param confirmDetach runs a change once the user has agreed that it detaches this key from its lease
      */
     public TtlViewModel(
-            KeyAccess access, Background background, InstantSource clock, Runnable readAgain) {
+            KeyAccess access,
+            Background background,
+            InstantSource clock,
+            Runnable readAgain,
+            BiConsumer<String, Runnable> confirmDetach) {
+        this.confirmDetach = confirmDetach;
         this.access = access;
         this.background = background;
         this.clock = clock;
@@ -66,10 +76,18 @@ public final class TtlViewModel {
     /** What it is about from now on. */
     void show(KeyNode node) {
         boolean isOther = shown.filter(before -> before.key().equals(node.key())).isEmpty();
+        if (!shown.equals(Optional.of(node))) {
+            expiration = node.expiration();
+        }
         shown = Optional.of(node);
         if (isOther) {
             outcome.set(new Outcome.Fine());
         }
+    }
+
+    /** The lease of the shown key was renewed. */
+    void renewed(Instant newExpiration) {
+        expiration = Optional.of(newExpiration);
     }
 
     /** Gives it this time. */
@@ -79,13 +97,13 @@ public final class TtlViewModel {
 
     /** Puts it on a lease that is there. */
     public void putOn(long lease) {
-        shown.ifPresent(node -> send(TtlRequests.putOn(lease, node)));
+        shown.filter(node -> node.lease() != lease)
+                .ifPresent(node -> send(TtlRequests.putOn(lease, node)));
     }
 
-    /** Gives it this much more than is left. */
+    /** Gives it this much more than is left; does nothing to a permanent key. */
     public void extend(Duration more, Notice notice) {
-        shown.ifPresent(
-                node -> change(node, TtlRequests.extended(node, more, clock.instant()), notice));
+        expiration.ifPresent(end -> set(TtlRequests.extended(end, more, clock.instant()), notice));
     }
 
     /** Lets it live for ever. */
@@ -110,6 +128,14 @@ public final class TtlViewModel {
     }
 
     private void send(Write write) {
+        if (shown.filter(node -> node.lease() != 0).isPresent()) {
+            confirmDetach.accept(write.key(), () -> sendConfirmed(write));
+        } else {
+            sendConfirmed(write);
+        }
+    }
+
+    private void sendConfirmed(Write write) {
         if (outcome.get() instanceof Outcome.Waiting) {
             return;
         }

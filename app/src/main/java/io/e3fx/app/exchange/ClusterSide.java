@@ -70,6 +70,7 @@ final class ClusterSide implements ComparisonSide {
         return Optional.of(() ->
                 survey.ofDirectory(
                         there.access(),
+                        Transfer.Kind.ofCopy(there.session(), here.session()),
                         route,
                         scope,
                         Thread.currentThread()::isInterrupted,

@@ -85,6 +85,7 @@ public final class DifferenceSurvey {
                 contents.naming() == FileContents.Naming.WHOLE && top.equals(KeyPaths.ROOT);
         KeyNaming.Wanted wanted = naming.wanted(contents, isWhole ? "" : prefix, top, now);
         return planned(
+                Transfer.Kind.TAKE_OVER,
                 new Transfer.Route(top, top),
                 wanted.subtree(),
                 contents.losses().and(wanted.losses()),
@@ -95,6 +96,7 @@ public final class DifferenceSurvey {
     /** Reads a directory elsewhere, then what is here. */
     public Result ofDirectory(
             KeyAccess there,
+            Transfer.Kind kind,
             Transfer.Route route,
             Scope scope,
             BooleanSupplier isCancelled,
@@ -102,18 +104,19 @@ public final class DifferenceSurvey {
         return switch (new SubtreeReader(there, limits.planned())
                 .read(route.source(), isCancelled, progress)) {
             case SubtreeReader.Result.Read(Subtree subtree) ->
-                    planned(route, subtree, Losses.NONE, scope, isCancelled);
+                    planned(kind, route, subtree, Losses.NONE, scope, isCancelled);
             case SubtreeReader.Result other -> unread(other, route.source());
         };
     }
 
     private Result planned(
+            Transfer.Kind kind,
             Transfer.Route route,
             Subtree wanted,
             Losses losses,
             Scope scope,
             BooleanSupplier isCancelled) {
-        Transfer transfer = new Transfer(Transfer.Kind.TAKE_OVER, List.of(route));
+        Transfer transfer = new Transfer(kind, List.of(route));
         TransferSurvey survey = new TransferSurvey(keys, limits, clock);
         return switch (survey.planned(transfer, List.of(wanted), isCancelled, clock.instant())) {
             case TransferSurvey.Result.Planned(TransferPlan plan) ->

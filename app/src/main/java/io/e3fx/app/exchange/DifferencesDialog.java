@@ -4,9 +4,11 @@ import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.exchange.DifferenceSurvey.Result;
 import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.exchange.DifferencesViewModel.State;
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.operations.LeaseWarnings;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
@@ -17,6 +19,7 @@ import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
 /** Asks what keys here shall be compared with, shows the differences, and makes an end to those that are chosen. */
@@ -30,6 +33,7 @@ final class DifferencesDialog extends RequestDialog {
     private final BiConsumer<String, DifferenceRun> start;
     private final TextField directory = new TextField();
     private final CheckBox both = new CheckBox();
+    private final Label leases = sentence("");
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -66,7 +70,7 @@ final class DifferencesDialog extends RequestDialog {
         content().getChildren().addAll(side.fields());
         content()
                 .getChildren()
-                .addAll(field(texts.get(side.name() + ".here"), directory), both, view);
+                .addAll(field(texts.get(side.name() + ".here"), directory), both, view, leases);
         side.onChange(model::forget);
         directory.textProperty().subscribe((_, _) -> model.forget());
         both.selectedProperty().subscribe((_, _) -> model.forget());
@@ -103,7 +107,12 @@ final class DifferencesDialog extends RequestDialog {
     }
 
     private void show(State state) {
-        refuse(state instanceof State.Refused(Result why) ? sentence(why) : "");
+        leases.setText(
+                state instanceof State.Found found
+                        ? LeaseWarnings.of(found.differences().plan(), texts)
+                        : "");
+        Nodes.show(leases, !leases.getText().isEmpty());
+        refuse(state instanceof State.Refused(Result why) ? reason(why) : "");
         showAction();
     }
 
@@ -119,7 +128,7 @@ final class DifferencesDialog extends RequestDialog {
                                 || (state instanceof State.Found && count == 0));
     }
 
-    private String sentence(Result why) {
+    private String reason(Result why) {
         return switch (why) {
             case Result.Unfit(String fault, var facts) ->
                     texts.get("file.fault." + fault, facts.toArray());

@@ -51,7 +51,8 @@ record KeyNaming(ApiVersion api, char separator) {
                 if (LostBytes.areIn(value)) {
                     losses.add(Loss.DAMAGED, key);
                 }
-                entries.add(new FileEntry(key.substring(prefix.length()), value, node.ttl()));
+                entries.add(
+                        new FileEntry(key.substring(prefix.length()), value, node.remainingTtl()));
             }
         }
         return new FileContents(entries, naming, losses.losses());

@@ -105,6 +105,14 @@ public abstract class RequestDialog {
         Dialogs.fit(dialog);
     }
 
+    /** A paragraph that wraps. */
+    public static Label sentence(String text) {
+        Label label = Nodes.label(text, "dialog-sentence");
+        label.setWrapText(true);
+        label.setMinHeight(Label.USE_PREF_SIZE);
+        return label;
+    }
+
     /** An input with its name above it. */
     public static VBox field(String name, Node input) {
         Label label = Nodes.label(name, "field-name");

@@ -20,6 +20,7 @@ import javafx.stage.Window;
 final class DeletedDialog extends PastDialog {
 
     private final String path;
+    private final Texts texts;
     private final Consumer<List<KeyNode>> bringBack;
     private final Label summary = Nodes.label("", "dialog-sentence");
 
@@ -37,6 +38,7 @@ final class DeletedDialog extends PastDialog {
             Consumer<List<KeyNode>> bringBack) {
         super(owner, "deleted", path, () -> past.deleted(path), context);
         this.path = path;
+        this.texts = context.texts();
         this.bringBack = bringBack;
         summary.setId("deleted-summary");
         summary.setWrapText(true);
@@ -83,7 +85,10 @@ final class DeletedDialog extends PastDialog {
     private void showChosen() {
         List<KeyNode> chosen = chosen();
         long bytes = chosen.stream().mapToLong(Subtree::valueBytes).sum();
-        summary.setText(text("deleted.summary", chosen.size(), Texts.number(bytes)));
+        summary.setText(
+                texts.join(
+                        text("deleted.summary", chosen.size(), Texts.number(bytes)),
+                        chosen.stream().anyMatch(KeyNode::expires) ? text("restore.lease") : ""));
         action().setText(text("deleted.action", chosen.size()));
         action().setDisable(chosen.isEmpty());
     }

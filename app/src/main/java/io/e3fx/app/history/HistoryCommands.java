@@ -99,7 +99,7 @@ public final class HistoryCommands {
         String first = keys.getFirst().key();
         TransferPlan plan =
                 new TransferPlan(
-                        Transfer.Kind.COPY,
+                        Transfer.Kind.RESTORE,
                         keys.stream()
                                 .map(key ->
                                         new TransferPlan.Item(

@@ -2,6 +2,7 @@ package io.e3fx.app.history;
 
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.fx.FormArea;
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyAccess;
@@ -11,6 +12,7 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Ttl;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -28,6 +30,7 @@ final class HistoryDialog extends PastDialog {
     private final Runnable broughtBack;
     private final TextArea value = new FormArea();
     private final ComparisonView comparison;
+    private final Label leaseNote;
 
     /**
      * Reads the versions.
@@ -57,7 +60,8 @@ final class HistoryDialog extends PastDialog {
         comparison = new ComparisonView(context.background(), context.texts());
         comparison.getStyleClass().add("in-dialog");
         comparison.visibleProperty().bind(Bindings.isNotEmpty(changes().getItems()));
-        content().getChildren().addAll(top, comparison);
+        leaseNote = sentence(text("restore.lease"));
+        content().getChildren().addAll(top, comparison, leaseNote);
         changes().getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen());
         read();
     }
@@ -90,6 +94,10 @@ final class HistoryDialog extends PastDialog {
         return Optional.ofNullable(changes().getSelectionModel().getSelectedItem());
     }
 
+    private long chosenLease() {
+        return chosen().map(change -> change.node().lease()).orElse(0L);
+    }
+
     private Event now() {
         return changes().getItems().getFirst();
     }
@@ -102,6 +110,7 @@ final class HistoryDialog extends PastDialog {
                         ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026"
                         : shown);
         action().setDisable(then.isEmpty() || chosen().equals(Optional.of(now())));
+        Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
         if (chosen().isPresent()) {
             comparison.show(
                     text(
@@ -117,6 +126,7 @@ final class HistoryDialog extends PastDialog {
     @Override
     protected void send() {
         String old = chosen().flatMap(change -> change.node().value()).orElse("");
+        long lease = chosenLease();
         long newest = now().node().modifiedIndex();
         boolean isGone = now().action().isRemoval();
         refuse("");
@@ -125,7 +135,7 @@ final class HistoryDialog extends PastDialog {
                 .run(
                         () ->
                                 isGone
-                                        ? access.create(key, old, Ttl.NONE)
+                                        ? access.restore(key, old, lease)
                                         : access.save(
                                                 key,
                                                 old,

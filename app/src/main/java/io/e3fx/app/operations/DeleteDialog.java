@@ -7,6 +7,8 @@ import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
@@ -16,6 +18,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
@@ -29,8 +32,11 @@ final class DeleteDialog extends RequestDialog {
         /** The key is removed. */
         void deleted(KeyNode key);
 
-        /** Removes all this as a task. */
-        void deleteAll(List<KeyNode> nodes);
+        /** The current v3 revision; absent for v2. Blocks. */
+        Result<OptionalLong> revision() throws InterruptedException;
+
+        /** Deletes these as a task, and in directories only the keys as of the revision. */
+        void deleteAll(List<KeyNode> nodes, OptionalLong revision);
     }
 
     /** What is below the directories. */
@@ -54,6 +60,7 @@ final class DeleteDialog extends RequestDialog {
     private final Actions actions;
     private final Label sentence = Nodes.label("", "dialog-sentence");
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private OptionalLong revision = OptionalLong.empty();
 
     /** Asks whether to remove the keys as they were read, and the directories with all below them. */
     DeleteDialog(
@@ -102,7 +109,7 @@ final class DeleteDialog extends RequestDialog {
     protected void send() {
         if (!isOneKey()) {
             close();
-            actions.deleteAll(nodes);
+            actions.deleteAll(nodes, revision);
             return;
         }
         action().setDisable(true);
@@ -130,16 +137,44 @@ final class DeleteDialog extends RequestDialog {
 
     private void count() {
         sentence.setText(context.texts().get("delete.counting"));
-        context.background()
-                .run(
-                        this::counted,
-                        result -> {
-                            sentence.setText(say(result));
-                            fit();
-                        });
+        action().setDisable(true);
+        var _ =
+                context.background()
+                        .runInterruptibly(
+                                actions::revision,
+                                result -> {
+                                    switch (result) {
+                                        case Result.Done(OptionalLong current) -> {
+                                            revision = current;
+                                            context.background()
+                                                    .run(
+                                                            () ->
+                                                                    counted(
+                                                                            current.orElse(
+                                                                                    Long
+                                                                                            .MAX_VALUE)),
+                                                            this::showCount);
+                                        }
+                                        case Result.Failed(var problem) -> {
+                                            sentence.setText(uncounted(problem));
+                                            fit();
+                                        }
+                                    }
+                                });
     }
 
-    private Counted counted() {
+    private void showCount(Counted counted) {
+        sentence.setText(say(counted));
+        action().setDisable(counted instanceof Counted.Not && revision.isPresent());
+        fit();
+        action().requestFocus();
+    }
+
+    private String uncounted(Problem problem) {
+        return context.texts().get("delete.uncounted", context.sentences().apply(problem));
+    }
+
+    private Counted counted(long maxRevision) {
         SubtreeReader reader = new SubtreeReader(access, COUNTED);
         SubtreeReader.Bounds kept = JournalLimits.defaults().captured();
         int keys = 0;
@@ -152,7 +187,13 @@ final class DeleteDialog extends RequestDialog {
             }
             switch (reader.read(node.key(), isClosed::get, _ -> {})) {
                 case SubtreeReader.Result.Read(Subtree subtree) -> {
-                    keys += subtree.keyCount();
+                    keys +=
+                            (int)
+                                    subtree.nodes().stream()
+                                            .filter(key ->
+                                                    !key.isDirectory()
+                                                            && key.modifiedIndex() <= maxRevision)
+                                            .count();
                     directories += subtree.directoryCount() - 1;
                     isUndoable &=
                             subtree.nodes().size() <= kept.maxNodes()
@@ -165,9 +206,7 @@ final class DeleteDialog extends RequestDialog {
                     return new Counted.Not(context.texts().get("problem.100", node.key()));
                 }
                 case SubtreeReader.Result.Failed(var problem) -> {
-                    return new Counted.Not(
-                            context.texts()
-                                    .get("delete.uncounted", context.sentences().apply(problem)));
+                    return new Counted.Not(uncounted(problem));
                 }
             }
         }

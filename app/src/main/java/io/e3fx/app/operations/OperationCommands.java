@@ -22,6 +22,8 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.TtlRequests;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.File;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.stage.FileChooser;
@@ -145,13 +148,19 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                             }
 
                             @Override
-                            public void deleteAll(List<KeyNode> all) {
+                            public Result<OptionalLong> revision() throws InterruptedException {
+                                return cluster.session().revision();
+                            }
+
+                            @Override
+                            public void deleteAll(List<KeyNode> all, OptionalLong revision) {
                                 String first = all.getFirst().key();
                                 run(
                                         new TaskLabel(
                                                 Activity.DELETE,
                                                 all.size() == 1 ? first : first + ", \u2026"),
-                                        together -> new DeletionRun(together, all, LIMITS),
+                                        together ->
+                                                new DeletionRun(together, all, revision, LIMITS),
                                         () -> cluster.keys().reveal(KeyPaths.parent(first)));
                             }
                         })
@@ -285,14 +294,29 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks how long these shall live. */
     public void askTime(List<String> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
-            new TtlDialog(
-                            host.window(),
-                            paths,
-                            connection().api(),
-                            context,
-                            (change, notice) -> changeTime(paths, change, notice))
-                    .show();
+            context.background()
+                    .run(
+                            () -> TtlRequests.firstExpiring(access, paths),
+                            first -> {
+                                switch (first) {
+                                    case Result.Done(var expiring) ->
+                                            askTime(paths, expiring.isPresent());
+                                    case Result.Failed(var problem) ->
+                                            host.warn(context.sentences().apply(problem));
+                                }
+                            });
         }
+    }
+
+    private void askTime(List<String> paths, boolean canExtend) {
+        new TtlDialog(
+                        host.window(),
+                        paths,
+                        canExtend,
+                        connection().api(),
+                        context,
+                        (change, notice) -> changeTime(paths, change, notice))
+                .show();
     }
 
     /** Lets these live longer, or for ever. */
@@ -301,10 +325,23 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         String first = paths.getFirst();
-        run(
-                new TaskLabel(Activity.TTL, paths.size() == 1 ? first : first + ", \u2026"),
-                keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock()),
-                () -> {});
+        page.safeguard()
+                .beforeDetaching(
+                        paths,
+                        () ->
+                                run(
+                                        new TaskLabel(
+                                                Activity.TTL,
+                                                paths.size() == 1 ? first : first + ", \u2026"),
+                                        keys ->
+                                                new TtlRun(
+                                                        keys,
+                                                        paths,
+                                                        change,
+                                                        notice,
+                                                        LIMITS,
+                                                        context.clock()),
+                                        () -> {}));
     }
 
     private void write() {
@@ -322,18 +359,18 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks where keys of another cluster, or of this one's other API, shall go here. */
-    public void takeOver(KeyAccess others, List<String> keys) {
+    public void takeOver(ShownCluster other, List<String> keys) {
         List<String> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
             host.warn(text("takeOver.none"));
             return;
         }
         String first = sources.getFirst();
-        TransferSurvey survey = new TransferSurvey(others, access, LIMITS, context.clock());
+        TransferSurvey survey = new TransferSurvey(other.access(), access, LIMITS, context.clock());
         ask(
                 new TransferDialog.Question(
                         Activity.COPY,
-                        Transfer.Kind.TAKE_OVER,
+                        Transfer.Kind.ofCopy(other.session(), cluster.session()),
                         sources,
                         sources.size() == 1
                                 ? KeyNames.in(

@@ -1,14 +1,14 @@
 package io.e3fx.app.operations;
 
+import static io.e3fx.app.fx.RequestDialog.sentence;
+
 import io.e3fx.app.changes.ChangeTexts;
-import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.TransferPlan.Item;
 import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import javafx.collections.FXCollections;
-import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.RadioButton;
@@ -52,6 +52,10 @@ final class PlanPane extends VBox {
                 getChildren().add(button);
             }
         }
+        String leases = LeaseWarnings.of(plan, texts);
+        if (!leases.isEmpty()) {
+            getChildren().add(sentence(leases));
+        }
         int blocked = plan.count(Place.BLOCKED);
         if (blocked > 0) {
             getChildren().add(sentence(texts.get("plan.blocked", blocked)));
@@ -86,13 +90,6 @@ final class PlanPane extends VBox {
         return choices.getSelectedToggle() == null
                 ? OnExisting.SKIP
                 : (OnExisting) choices.getSelectedToggle().getUserData();
-    }
-
-    private static Label sentence(String text) {
-        Label label = Nodes.label(text, "dialog-sentence");
-        label.setWrapText(true);
-        label.setMinHeight(Label.USE_PREF_SIZE);
-        return label;
     }
 
     private final class ItemCell extends ListCell<Item> {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 final class TaskSteps {
 
     private final Job.Monitor monitor;
-    private final int totalCount;
+    private volatile int totalCount;
     private final AtomicInteger done = new AtomicInteger();
     private final List<TaskFailure> failures = new ArrayList<>();
     private volatile boolean isStopped;
@@ -40,6 +40,11 @@ final class TaskSteps {
     /** One step is done. */
     void done() {
         monitor.progress(done.incrementAndGet(), totalCount);
+    }
+
+    /** One step turns out to be this many. */
+    synchronized void split(int count) {
+        totalCount += count - 1;
     }
 
     /** Something was left. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.keys.KeyPaths;
+import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,8 +21,15 @@ public record Transfer(Kind kind, List<Route> routes) {
     public enum Kind {
         MOVE,
         COPY,
-        /** They stay in the store of another API, where the same path is another place. */
-        TAKE_OVER
+        /** Deleted keys are created again. */
+        RESTORE,
+        /** A copy from another cluster, API or file: its paths and lease IDs mean nothing here. */
+        TAKE_OVER;
+
+        /** The kind of a copy from one connection to another. */
+        public static Kind ofCopy(Session from, Session to) {
+            return from.hasSameKeys(to) ? COPY : TAKE_OVER;
+        }
     }
 
     /** One key or directory with all below it, and what it shall be called then. */

@@ -29,7 +29,7 @@ public record TransferPlan(
         FREE,
         /** A directory, into which a directory's content goes. */
         MERGED,
-        /** A key with the same value, of which neither ends: there is nothing to copy. */
+        /** A key with the same value, and with the same lease or no TTL: there is nothing to copy. */
         SAME,
         /** A key: the person decides. */
         TAKEN,
@@ -75,7 +75,8 @@ public record TransferPlan(
                 String target = route.place(node.key());
                 Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
                 items.add(
-                        transfer.kind() != Transfer.Kind.MOVE && isSame(node, there)
+                        transfer.kind() != Transfer.Kind.MOVE
+                                        && isSame(node, there, transfer.kind())
                                 ? new Item(node, target, Place.SAME, Optional.empty())
                                 : item(node, target, existing));
             }
@@ -102,13 +103,45 @@ public record TransferPlan(
                 : new Item(source, target, Place.TAKEN, there);
     }
 
-    private static boolean isSame(KeyNode source, Optional<KeyNode> there) {
+    private static boolean isSame(KeyNode source, Optional<KeyNode> there, Transfer.Kind kind) {
         return !source.isDirectory()
-                && source.expiration().isEmpty()
-                && there.filter(node -> node.expiration().isEmpty())
+                && there.filter(node ->
+                                (!source.expires() && !node.expires())
+                                        || sharesLease(source, node, kind))
                         .map(KeyNode::value)
                         .filter(source.value()::equals)
                         .isPresent();
+    }
+
+    private static boolean sharesLease(KeyNode source, KeyNode target, Transfer.Kind kind) {
+        return kind != Transfer.Kind.TAKE_OVER
+                && source.lease() != 0
+                && source.lease() == target.lease();
+    }
+
+    /** How many keys have a lease in another cluster, and so get a TTL here that nobody renews. */
+    public int unrenewedCount() {
+        return kind != Transfer.Kind.TAKE_OVER
+                ? 0
+                : (int)
+                        items.stream()
+                                .filter(item ->
+                                        item.source().lease() != 0 && item.place() != Place.BLOCKED)
+                                .count();
+    }
+
+    /** How many existing keys are detached from their lease if they are replaced. */
+    public int detachedCount() {
+        return (int)
+                items.stream()
+                        .filter(item -> item.place() == Place.TAKEN)
+                        .filter(item ->
+                                item.existing()
+                                        .filter(node ->
+                                                node.lease() != 0
+                                                        && !sharesLease(item.source(), node, kind))
+                                        .isPresent())
+                        .count();
     }
 
     /** The part of the plan that makes these keys, with the directories that they are in. */
@@ -156,6 +189,7 @@ public record TransferPlan(
         return items.size() == 1
                 && count(Place.FREE) == 1
                 && damaged().isEmpty()
-                && leftOut.isEmpty();
+                && leftOut.isEmpty()
+                && unrenewedCount() == 0;
     }
 }

@@ -8,13 +8,16 @@ import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +35,9 @@ public final class TransferRun implements Job {
     private final InstantSource clock;
     private final Set<String> made = ConcurrentHashMap.newKeySet();
     private final Set<String> removed = ConcurrentHashMap.newKeySet();
+
+    /** The lease granted here for each lease of another cluster. */
+    private final Map<Long, Long> grantedLeases = new ConcurrentHashMap<>();
 
     /** To be run once. */
     public TransferRun(
@@ -59,7 +65,13 @@ public final class TransferRun implements Job {
             steps.stop();
         }
         makeDirectories(steps);
-        steps.each(keyItems(), limits.requestsInFlight(), item -> makeKey(item, steps));
+        steps.each(
+                keyGroups(),
+                limits.requestsInFlight(),
+                group ->
+                        group.stream()
+                                .takeWhile(_ -> !steps.isOver())
+                                .forEachOrdered(item -> makeKey(item, steps)));
         if (isMove) {
             steps.each(keyItems(), limits.requestsInFlight(), item -> removeKey(item, steps));
             removeDirectories(steps);
@@ -69,6 +81,25 @@ public final class TransferRun implements Job {
 
     private List<Item> keyItems() {
         return plan.items().stream().filter(item -> !item.source().isDirectory()).toList();
+    }
+
+    /** Keys that share a lease in another cluster are written one after the other: the first grants their new lease. */
+    private List<List<Item>> keyGroups() {
+        List<List<Item>> groups = new ArrayList<>();
+        Map<Long, List<Item>> byLease = new LinkedHashMap<>();
+        for (Item item : keyItems()) {
+            if (hasForeignLease(item.source())) {
+                byLease.computeIfAbsent(item.source().lease(), _ -> new ArrayList<>()).add(item);
+            } else {
+                groups.add(List.of(item));
+            }
+        }
+        groups.addAll(byLease.values());
+        return groups;
+    }
+
+    private boolean hasForeignLease(KeyNode source) {
+        return source.lease() != 0 && plan.kind() == Transfer.Kind.TAKE_OVER;
     }
 
     private List<Item> directoryItems() {
@@ -106,7 +137,11 @@ public final class TransferRun implements Job {
     private void makeKey(Item item, TaskSteps steps) {
         Optional<Ttl> ttl = timeLeft(item.source());
         if (ttl.isEmpty()) {
-            steps.left(new TaskFailure.RanOut(item.source().key()));
+            String key = item.source().key();
+            steps.left(
+                    hasForeignLease(item.source())
+                            ? new TaskFailure.UnknownTtl(key)
+                            : new TaskFailure.RanOut(key));
             return;
         }
         String value = item.source().value().orElse("");
@@ -130,8 +165,18 @@ public final class TransferRun implements Job {
     }
 
     private void make(Item item, TaskSteps steps, Write write) {
-        WriteResult result = keys.write(write);
-        if (result instanceof WriteResult.Done) {
+        WriteResult result =
+                plan.kind() == Transfer.Kind.RESTORE && write instanceof Write.Create
+                        ? keys.restore(write.key(), write.value(), item.source().lease())
+                        : keys.write(write);
+        if (result.isLeaseGone()) {
+            steps.left(new TaskFailure.RanOut(item.source().key()));
+            return;
+        }
+        if (result instanceof WriteResult.Done(Event event)) {
+            if (hasForeignLease(item.source()) && event.node().lease() != 0) {
+                grantedLeases.put(item.source().lease(), event.node().lease());
+            }
             made.add(item.source().key());
             steps.done();
             return;
@@ -198,10 +243,16 @@ public final class TransferRun implements Job {
         }
     }
 
-    /** How long it still lives; absent when its time has run out since it was read. */
+    /** The lease or TTL of its copy; absent when the TTL is unknown or has run out since it was read. */
     private Optional<Ttl> timeLeft(KeyNode node) {
-        if (node.expiration().isEmpty()) {
-            return Optional.of(Ttl.NONE);
+        if (hasForeignLease(node)) {
+            // Its owner may be renewing the lease, so the time since it was read is not subtracted.
+            return Optional.ofNullable(grantedLeases.get(node.lease()))
+                    .<Ttl>map(Ttl.OnLease::new)
+                    .or(() -> node.ttl().map(Ttl::of));
+        }
+        if (node.lease() != 0 || !node.expires()) {
+            return Optional.of(node.sameTtl());
         }
         Duration left =
                 node.ttl()

@@ -37,12 +37,14 @@ final class TtlDialog extends RequestDialog {
      * Asks.
      *
      * @param paths what is chosen, at least one
+     * @param canExtend whether any of them expires
      * @param api in that of v3 the cluster always keeps the value and tells the watchers
      * @param decided told what to do
      */
     TtlDialog(
             Window owner,
             List<String> paths,
+            boolean canExtend,
             ApiVersion api,
             PageContext context,
             BiConsumer<Change, Notice> decided) {
@@ -61,6 +63,7 @@ final class TtlDialog extends RequestDialog {
         extend = radio("ttl.dialog.extend", "ttl-dialog-extend", group);
         remove = radio("ttl.dialog.remove", "ttl-dialog-remove", group);
         set.setSelected(true);
+        extend.setDisable(!canExtend);
         time.setId("ttl-dialog-time");
         time.setPromptText(text("ttl.prompt"));
         time.disableProperty().bind(remove.selectedProperty());

@@ -22,7 +22,7 @@ public final class TtlRun implements Job {
         /** Each has this time from now. */
         record To(Duration time) implements Change {}
 
-        /** Each has this much more than is left. */
+        /** Each has this much more than is left; permanent keys are skipped. */
         record Longer(Duration more) implements Change {}
 
         /** Each lives for ever. */
@@ -77,6 +77,13 @@ public final class TtlRun implements Job {
     }
 
     private void change(KeyNode node, TaskSteps steps) {
+        if (change instanceof Change.Longer && node.expiration().isEmpty()) {
+            steps.left(
+                    node.expires()
+                            ? new TaskFailure.UnknownTtl(node.key())
+                            : new TaskFailure.Permanent(node.key()));
+            return;
+        }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Forever);
         if (!isQuiet && TtlRequests.sendsLostBytes(node)) {
             steps.left(new TaskFailure.LostBytes(node.key()));
@@ -94,7 +101,10 @@ public final class TtlRun implements Job {
         return switch (change) {
             case Change.To(Duration time) -> timed(node, time);
             case Change.Longer(Duration more) ->
-                    timed(node, TtlRequests.extended(node, more, clock.instant()));
+                    timed(
+                            node,
+                            TtlRequests.extended(
+                                    node.expiration().orElseThrow(), more, clock.instant()));
             case Change.Forever _ -> TtlRequests.remove(node);
         };
     }

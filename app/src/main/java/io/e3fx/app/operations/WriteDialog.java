@@ -18,6 +18,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.Node;
@@ -118,8 +119,17 @@ final class WriteDialog extends RequestDialog {
             case WriteForm.Reading.Ready(Write.DeleteTree tree) ->
                     page.safeguard()
                             .sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
+            case WriteForm.Reading.Ready(Write write) when replacesTtl(write) ->
+                    page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
             case WriteForm.Reading.Ready(Write write) -> send(write);
         }
+    }
+
+    private static boolean replacesTtl(Write write) {
+        return write instanceof Write.Set
+                || write instanceof Write.Update
+                || write instanceof Write.Swap
+                || write instanceof Write.Refresh;
     }
 
     private void send(Write write) {

@@ -5,7 +5,12 @@ import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionWriteRule;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
@@ -21,6 +26,7 @@ public final class Safeguard {
 
     private final ConnectionWriteRule writeRule;
     private final String address;
+    private final ShownCluster cluster;
     private final PageContext context;
     private final PageHost host;
     private final Label production;
@@ -35,6 +41,7 @@ public final class Safeguard {
     public Safeguard(ShownCluster cluster, PageContext context, PageHost host) {
         this.writeRule = cluster.session().writeRule();
         this.address = cluster.session().access().endpoints().getFirst().authority();
+        this.cluster = cluster;
         this.context = context;
         this.host = host;
         production = Nodes.label(text("production.mark", address), "production-mark");
@@ -65,7 +72,7 @@ public final class Safeguard {
     }
 
     /** Looks whether the keys are those of Kubernetes, once the cluster answers; a write may have looked before. */
-    public Subscription follow(ShownCluster cluster) {
+    public Subscription follow() {
         return cluster.statusProperty()
                 .subscribe(now -> {
                     boolean isKnown = writeRule.state() != ConnectionWriteRule.State.UNKNOWN;
@@ -111,6 +118,34 @@ public final class Safeguard {
         } else {
             change.run();
         }
+    }
+
+    /** Runs a change of the TTL of these keys; if it detaches any of them from a lease, only after a confirmation. */
+    public void beforeDetaching(List<String> paths, Runnable change) {
+        if (cluster.session().leases().isEmpty()) {
+            change.run();
+            return;
+        }
+        context.background()
+                .run(
+                        () -> TtlRequests.firstExpiring(cluster.access(), paths),
+                        result -> {
+                            switch (result) {
+                                case Result.Done(Optional<KeyNode> leased) ->
+                                        leased.ifPresentOrElse(
+                                                key ->
+                                                        new DetachDialog(
+                                                                        host.window(),
+                                                                        key,
+                                                                        paths.size(),
+                                                                        context.texts(),
+                                                                        change)
+                                                                .show(),
+                                                change);
+                                case Result.Failed(var problem) ->
+                                        host.warn(context.sentences().apply(problem));
+                            }
+                        });
     }
 
     private void allow() {

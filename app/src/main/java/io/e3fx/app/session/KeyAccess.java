@@ -68,4 +68,14 @@ public interface KeyAccess {
     default WriteResult create(String key, String value, Ttl ttl) {
         return write(new Write.Create(key, value, ttl));
     }
+
+    /**
+     * Recreates a deleted key on its former lease, or without a TTL if that lease no longer exists.
+     *
+     * @param lease 0 if it had none
+     */
+    default WriteResult restore(String key, String value, long lease) {
+        WriteResult result = create(key, value, lease == 0 ? Ttl.NONE : new Ttl.OnLease(lease));
+        return result.isLeaseGone() ? create(key, value, Ttl.NONE) : result;
+    }
 }

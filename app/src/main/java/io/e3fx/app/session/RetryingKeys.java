@@ -3,8 +3,10 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,9 @@ final class RetryingKeys implements KeyAccess {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** How much of a directory is read to find out whether it was deleted. */
+    private static final SubtreeReader.Bounds REREAD = new SubtreeReader.Bounds(10_000, 16L << 20);
 
     private final KeyAccess keys;
     private final History history;
@@ -81,9 +86,13 @@ final class RetryingKeys implements KeyAccess {
             if (past instanceof Past.Done(Event event)) {
                 return new WriteResult.Done(event);
             }
-            boolean isToBeRepeated =
-                    past instanceof Past.NotDone && result instanceof WriteResult.Unknown;
-            if (!isToBeRepeated || !isRepeatable(write) || !attempts.another()) {
+            if (!(result instanceof WriteResult.Unknown)) {
+                // The retry may have been rejected because the first attempt was applied.
+                return past instanceof Past.NotDone
+                        ? result
+                        : new WriteResult.Unknown("no response to the first attempt");
+            }
+            if (past instanceof Past.Unknown || !isRepeatable(write) || !attempts.another()) {
                 return result;
             }
         }
@@ -98,7 +107,41 @@ final class RetryingKeys implements KeyAccess {
         record Unknown() implements Past {}
     }
 
+    /** A guarded directory delete is atomic: it is done if no key is left that existed at its revision. */
+    private Past pastDeletion(String directory, long maxRevision) {
+        KeyNode node =
+                new KeyNode(
+                        directory,
+                        Optional.empty(),
+                        true,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        0,
+                        0);
+        Past done = new Past.Done(new Event(Action.DELETE, node, Optional.empty()));
+        return switch (new SubtreeReader(this, REREAD).read(directory, isGivenUp, _ -> {})) {
+            case SubtreeReader.Result.Missing _ -> done;
+            case SubtreeReader.Result.Read(Subtree left) ->
+                    left.keyCount() > 0
+                                    && left.nodes().stream()
+                                            .allMatch(key ->
+                                                    key.isDirectory()
+                                                            || key.createdIndex() > maxRevision)
+                            ? done
+                            : new Past.NotDone();
+            case SubtreeReader.Result.TooLarge _,
+                    SubtreeReader.Result.Failed _,
+                    SubtreeReader.Result.Cancelled _ ->
+                    new Past.Unknown();
+        };
+    }
+
     private Past past(Write write, long since, Attempts attempts) {
+        if (write instanceof Write.DeleteTree(String directory, OptionalLong maxRevision)
+                && maxRevision.isPresent()) {
+            return pastDeletion(directory, maxRevision.getAsLong());
+        }
         while (true) {
             try {
                 return history.since(write.key(), since).stream()
@@ -125,9 +168,9 @@ final class RetryingKeys implements KeyAccess {
                     Write.Swap _,
                     Write.DeleteIf _,
                     Write.DeleteDirectory _,
-                    Write.DeleteTree _,
                     Write.UpdateDirectory _ ->
                     true;
+            case Write.DeleteTree tree -> tree.maxRevision().isPresent();
             case Write.Set _,
                     Write.Update _,
                     Write.CreateInOrder _,
@@ -149,7 +192,7 @@ final class RetryingKeys implements KeyAccess {
 
     /** Whether this write may have made the event; another write with the same event is as good. */
     private static boolean isOf(Write write, Event event) {
-        if (!event.node().key().equals(write.key())) {
+        if (!KeyNames.text(event.node().key()).equals(KeyNames.text(write.key()))) {
             return false;
         }
         return switch (write) {

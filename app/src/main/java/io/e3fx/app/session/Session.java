@@ -18,9 +18,11 @@ import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -90,6 +92,20 @@ public final class Session implements AutoCloseable {
     /** The ID of the cluster, with the API for v3, whose keys are others; absent before the first answer. */
     public Optional<String> clusterId() {
         return cluster.id().map(id -> access.api() == ApiVersion.V2 ? id : id + "-" + access.api());
+    }
+
+    /** Whether both reach one keyspace. Separate clusters with default flags have equal IDs, so an endpoint must match too. */
+    public boolean hasSameKeys(Session other) {
+        return clusterId().equals(other.clusterId())
+                && !Collections.disjoint(client.endpoints(), other.client.endpoints());
+    }
+
+    /** The current revision, by a linearizable read; absent for the v2 API. Blocks. */
+    public Result<OptionalLong> revision() throws InterruptedException {
+        return Result.of(() ->
+                access.api() == ApiVersion.V3
+                        ? client.confirm().etcdIndex()
+                        : OptionalLong.empty());
     }
 
     /** The rule that allows or refuses writes. */

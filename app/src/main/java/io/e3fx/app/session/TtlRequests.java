@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,15 +42,25 @@ public final class TtlRequests {
         return withTtl(node, Ttl.NONE);
     }
 
-    /** The remaining time and {@code more}; for a key that lives for ever {@code more} alone. */
-    public static Duration extended(KeyNode node, Duration more, Instant now) {
-        Duration left =
-                node.expiration()
-                        .map(end -> Duration.between(now, end))
-                        .filter(Duration::isPositive)
-                        .orElse(Duration.ZERO);
-        Duration whole = left.plus(more);
+    /** The time that remains until the expiration, plus {@code more}. */
+    public static Duration extended(Instant expiration, Duration more, Instant now) {
+        Duration whole =
+                expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;
         return whole.compareTo(SHORTEST) < 0 ? SHORTEST : whole;
+    }
+
+    /** Reads the paths until one has a TTL or a lease. Blocks. */
+    public static Result<Optional<KeyNode>> firstExpiring(KeyAccess keys, List<String> paths) {
+        for (String path : paths) {
+            ReadResult result = keys.read(path);
+            if (result instanceof ReadResult.Failed(Problem problem)) {
+                return new Result.Failed<>(problem);
+            }
+            if (result instanceof ReadResult.Found(KeyNode node, _) && node.expires()) {
+                return new Result.Done<>(Optional.of(node));
+            }
+        }
+        return new Result.Done<>(Optional.empty());
     }
 
     /**

@@ -5,6 +5,11 @@ import io.e3fx.launcher.client.Event;
 /** The result of a write. Immutable. */
 public sealed interface WriteResult {
 
+    /** Whether it was rejected because its lease no longer exists. */
+    default boolean isLeaseGone() {
+        return this instanceof NotDone(Problem.Refused(var error)) && error.isLeaseNotFound();
+    }
+
     /** It was done. */
     record Done(Event event) implements WriteResult {}
 

@@ -119,7 +119,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         tabs.register(commands, this, center::focusValue);
         register(host);
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
-        subscriptions.add(safeguard.follow(cluster));
+        subscriptions.add(safeguard.follow());
         subscriptions.add(safeguard.readOnlyProperty().subscribe(center::setReadOnly));
         subscriptions.add(memory.productionProperty().subscribe(this::markProduction));
         subscriptions.add(ClusterIdentification.bringBack(page, cluster, memory));
@@ -199,7 +199,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private TtlPane ttlPane(PageContext context) {
         TtlViewModel model =
                 new TtlViewModel(
-                        cluster.access(), context.background(), context.clock(), editor()::reload);
+                        cluster.access(),
+                        context.background(),
+                        context.clock(),
+                        editor()::reload,
+                        (key, change) -> safeguard.beforeDetaching(List.of(key), change));
         TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), context.clock());
         cluster.session()
                 .leases()
@@ -243,13 +247,12 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** The other page has the journal of what is written there. */
     private void copyToOtherApi(PagesHost host) {
         List<String> keys = operations.chosenOrAll();
-        host.showOtherApi(this)
-                .ifPresent(other -> other.operations.takeOver(cluster.access(), keys));
+        host.showOtherApi(this).ifPresent(other -> other.operations.takeOver(cluster, keys));
     }
 
     private void copyToCluster(PagesHost host) {
         List<String> keys = operations.chosenOrAll();
-        host.onOtherCluster(this, other -> other.operations.takeOver(cluster.access(), keys));
+        host.onOtherCluster(this, other -> other.operations.takeOver(cluster, keys));
     }
 
     private void markProduction(List<String> marked) {

@@ -93,7 +93,7 @@ public final class KeyRequests {
      * read: without it the swap would make the key permanent.
      */
     public static RawRequest save(KeyNode node, String value) {
-        Ttl ttl = node.ttl().<Ttl>map(left -> new Ttl.Seconds(left.toSeconds())).orElse(Ttl.NONE);
+        Ttl ttl = node.sameTtl();
         return of(
                 new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modifiedIndex())));
     }

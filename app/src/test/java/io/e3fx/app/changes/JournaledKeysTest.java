@@ -390,6 +390,18 @@ class JournaledKeysTest {
         assertThat(cluster.paths()).containsExactly("/a");
     }
 
+    @Test
+    void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
+        cluster.put("/a", "1");
+        KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        move.create("/b", "1", Ttl.NONE);
+        cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
+        move.write(new Write.Delete("/a"));
+        assertThat(undo().failures())
+                .contains(new TaskFailure.Impossible("/b", UndoRefusal.ONLY_COPY));
+        assertThat(cluster.paths()).containsExactly("/b");
+    }
+
     private long index(String key) {
         return cluster.node(key).orElseThrow().modifiedIndex();
     }

@@ -41,7 +41,12 @@ class DetailsViewTest implements EditorActions {
         Texts texts = Texts.load().variant("v3");
         TtlPane ttl =
                 new TtlPane(
-                        new TtlViewModel(keys, background, () -> Instant.EPOCH, () -> {}),
+                        new TtlViewModel(
+                                keys,
+                                background,
+                                () -> Instant.EPOCH,
+                                () -> {},
+                                (_, change) -> change.run()),
                         texts,
                         new ProblemTexts(texts::get),
                         () -> Instant.EPOCH);

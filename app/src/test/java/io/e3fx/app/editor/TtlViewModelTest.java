@@ -14,6 +14,8 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -22,12 +24,14 @@ class TtlViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
     private final AtomicInteger reads = new AtomicInteger();
+    private final List<Runnable> unconfirmed = new ArrayList<>();
     private final TtlViewModel model =
             new TtlViewModel(
                     keys,
                     new Background(Runnable::run, new FxMailbox(Runnable::run)),
                     () -> Instant.EPOCH.plusSeconds(20),
-                    reads::incrementAndGet);
+                    reads::incrementAndGet,
+                    (_, change) -> unconfirmed.add(change));
 
     @Test
     void aTimeIsSetByComparingAndWithTheValue() {
@@ -69,7 +73,7 @@ class TtlViewModelTest {
     void ofADirectoryNothingIsCompared() {
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
-        model.extend(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last()).isEqualTo(new Write.UpdateDirectory("/d", new Ttl.Seconds(60)));
         model.set(Duration.ofSeconds(5), Notice.QUIET);
         assertThat(last()).isEqualTo(new Write.Refresh("/d", new Ttl.Seconds(5), Optional.empty()));
@@ -98,6 +102,38 @@ class TtlViewModelTest {
         assertThat(keys.takeWrites()).isEmpty();
         model.set(Duration.ofSeconds(60), Notice.QUIET);
         assertThat(last()).isInstanceOf(Write.Refresh.class);
+    }
+
+    @Test
+    void aPermanentKeyIsNotExtended() {
+        show("/k", Ttl.NONE);
+        keys.takeWrites();
+        model.extend(Duration.ofMinutes(1), Notice.QUIET);
+        assertThat(keys.takeWrites()).isEmpty();
+    }
+
+    @Test
+    void aLeasedKeyIsExtendedFromItsLastRenewalAfterAConfirmation() {
+        model.show(
+                new KeyNode(
+                        "/k",
+                        Optional.of("v"),
+                        false,
+                        Optional.of(Instant.EPOCH),
+                        Optional.empty(),
+                        List.of(),
+                        1,
+                        1,
+                        7));
+        model.renewed(Instant.EPOCH.plusSeconds(120));
+        model.extend(Duration.ofSeconds(60), Notice.QUIET);
+        model.set(Duration.ofSeconds(60), Notice.QUIET);
+        model.putOn(8);
+        model.remove();
+        assertThat(keys.takeWrites()).isEmpty();
+        assertThat(unconfirmed).hasSize(4);
+        unconfirmed.getFirst().run();
+        assertThat(((Write.Refresh) last()).ttl()).isEqualTo(new Ttl.Seconds(160));
     }
 
     private KeyNode show(String key, Ttl ttl) {

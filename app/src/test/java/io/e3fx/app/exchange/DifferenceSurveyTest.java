@@ -132,6 +132,7 @@ class DifferenceSurveyTest {
                 survey(V2)
                         .ofDirectory(
                                 there,
+                                Transfer.Kind.TAKE_OVER,
                                 new Transfer.Route("/", "/copy"),
                                 Scope.BOTH,
                                 () -> false,

@@ -32,6 +32,7 @@ class DifferencesViewModelTest {
         model.look(() ->
                 survey.ofDirectory(
                         there,
+                        Transfer.Kind.TAKE_OVER,
                         new Transfer.Route("/", "/"),
                         DifferenceSurvey.Scope.BOTH,
                         () -> false,

@@ -12,6 +12,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.Result;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -111,6 +113,11 @@ class DialogsTest {
         public void deleted(KeyNode key) {}
 
         @Override
-        public void deleteAll(List<KeyNode> nodes) {}
+        public Result<OptionalLong> revision() {
+            return new Result.Done<>(OptionalLong.empty());
+        }
+
+        @Override
+        public void deleteAll(List<KeyNode> nodes, OptionalLong revision) {}
     }
 }

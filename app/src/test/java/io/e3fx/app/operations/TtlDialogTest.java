@@ -47,6 +47,7 @@ class TtlDialogTest {
         new TtlDialog(
                         stage,
                         List.of("/a", "/b"),
+                        true,
                         ApiVersion.V2,
                         context,
                         (change, notice) -> decided.addAll(List.of(change, notice)))

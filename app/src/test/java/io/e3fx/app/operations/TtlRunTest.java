@@ -50,22 +50,24 @@ class TtlRunTest {
     }
 
     @Test
-    void whatIsLeftIsExtendedAndOfOneThatStaysTheTimeIsNew() {
+    void onlyExpiringKeysAreExtended() {
         keys.write(new Write.Set("/a", "1", Ttl.of(HOUR)));
         keys.put("/b", "2");
         keys.takeWrites();
         Instant end = keys.node("/a").flatMap(KeyNode::expiration).orElseThrow();
-        new TtlRun(
-                        keys,
-                        List.of("/a", "/b"),
-                        new Change.Longer(HOUR),
-                        Notice.TELL,
-                        OperationLimits.defaults(),
-                        InstantSource.fixed(end.minus(Duration.ofMinutes(10))))
-                .run(new Quiet());
+        TaskReport report =
+                new TtlRun(
+                                keys,
+                                List.of("/a", "/b"),
+                                new Change.Longer(HOUR),
+                                Notice.TELL,
+                                OperationLimits.defaults(),
+                                InstantSource.fixed(end.minus(Duration.ofMinutes(10))))
+                        .run(new Quiet());
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Swap) write).ttl())
-                .containsExactlyInAnyOrder(Ttl.of(HOUR.plusMinutes(10)), Ttl.of(HOUR));
+                .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
+        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent("/b"));
     }
 
     @Test

@@ -1,0 +1,38 @@
+package io.e3fx.app.page;
+
+import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.v3.KeyNames;
+import javafx.scene.control.ButtonBar;
+import javafx.stage.Window;
+
+/** Warns that changing a TTL detaches a key from its lease. */
+final class DetachDialog extends RequestDialog {
+
+    private final Runnable change;
+
+    /** Names the first leased key among the {@code count} selected ones. */
+    DetachDialog(Window owner, KeyNode key, int count, Texts texts, Runnable change) {
+        super(
+                owner,
+                Icon.WARNING,
+                texts.get("detach.title"),
+                button(texts.get("detach.action"), ButtonBar.ButtonData.OK_DONE),
+                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        this.change = change;
+        String warning =
+                texts.get("detach.sentence", KeyNames.text(key.key()), Lease.name(key.lease()));
+        content()
+                .getChildren()
+                .add(sentence(texts.join(warning, count > 1 ? texts.get("detach.others") : "")));
+    }
+
+    @Override
+    protected void send() {
+        close();
+        change.run();
+    }
+}

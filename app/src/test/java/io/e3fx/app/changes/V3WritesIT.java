@@ -1,0 +1,324 @@
+package io.e3fx.app.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.CuttableProxy;
+import io.e3fx.app.OneMember;
+import io.e3fx.app.V3Curl;
+import io.e3fx.app.changes.Journal.Direction;
+import io.e3fx.app.changes.TaskLabel.Activity;
+import io.e3fx.app.operations.DeletionRun;
+import io.e3fx.app.operations.OnExisting;
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.operations.Transfer;
+import io.e3fx.app.operations.Transfer.Kind;
+import io.e3fx.app.operations.TransferPlan;
+import io.e3fx.app.operations.TransferRun;
+import io.e3fx.app.operations.TransferSurvey;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.PastKeys;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tasks and undo on a v3 member, with leases, lost responses and a concurrent client. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+abstract class V3WritesIT {
+
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+    private static final InstantSource CLOCK = InstantSource.system();
+    private static final Job.Monitor MONITOR =
+            new Job.Monitor() {
+                @Override
+                public boolean isCancelled() {
+                    return false;
+                }
+
+                @Override
+                public void progress(int doneCount, int totalCount) {}
+            };
+
+    private OneMember member;
+    private CuttableProxy proxy;
+    private Session session;
+    private V3Client other;
+    private V3Curl curl;
+    private JournaledKeys keys;
+
+    abstract OneMember startMember(Path folder) throws IOException;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        member = startMember(folder);
+        member.awaitServing();
+        proxy = new CuttableProxy();
+        proxy.connect(member.port());
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+        session = new Session(access, _ -> {}, _ -> {}, _ -> {}, CLOCK);
+        other = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
+        curl = new V3Curl(member.url(), List.of());
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (AutoCloseable resource : Arrays.asList(other, session, proxy, member)) {
+            if (resource != null) {
+                resource.close();
+            }
+        }
+    }
+
+    @BeforeEach
+    void clear() {
+        proxy.dropResponseIf(() -> false);
+        curl.ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+        JournalLimits limits = JournalLimits.defaults();
+        keys =
+                new JournaledKeys(
+                        session.keys(),
+                        new JournalKeeper(limits, () -> {}),
+                        limits,
+                        CLOCK,
+                        _ -> {},
+                        new OwnWrites());
+    }
+
+    @Test
+    void aLostResponseDoesNotRevokeTheNewLease() {
+        AtomicBoolean wasLost = loseResponseWhen(() -> curl.get("/a").equals("v"), () -> {});
+        WriteResult result = task(Activity.WRITE).create("/a", "v", new Ttl.Seconds(600));
+        assertThat(wasLost).isTrue();
+        assertThat(result).isInstanceOf(WriteResult.Done.class);
+        assertThat(curl.get("/a")).isEqualTo("v");
+    }
+
+    @Test
+    void aRejectedWriteRevokesTheNewLease() throws Exception {
+        curl.put("/a", "v");
+        List<Long> before = other.leases().ids();
+        assertThat(keys.create("/a", "v", new Ttl.Seconds(600)))
+                .isInstanceOf(WriteResult.NotDone.class);
+        assertThat(other.leases().ids()).isSubsetOf(before);
+    }
+
+    @Test
+    void aMoveWithALostResponseKeepsTheLeaseThroughUndoAndRedo() throws Exception {
+        long lease = putLeased("/a");
+        AtomicBoolean wasLost = loseResponseWhen(() -> curl.get("/b").equals("v"), () -> {});
+        assertThat(run(plan(Kind.MOVE, "/a", "/b")).isAllDone()).isTrue();
+        assertThat(wasLost).isTrue();
+        assertThat(keysOf(lease)).containsExactly("/b");
+        assertThat(take(Direction.UNDO).isAllDone()).isTrue();
+        assertThat(keysOf(lease)).containsExactly("/a");
+        assertThat(take(Direction.REDO).isAllDone()).isTrue();
+        assertThat(keysOf(lease)).containsExactly("/b");
+    }
+
+    @Test
+    void aDuplicateSharesTheLease() throws Exception {
+        long lease = putLeased("/a");
+        run(plan(Kind.COPY, "/a", "/b"));
+        assertThat(keysOf(lease)).containsExactly("/a", "/b");
+    }
+
+    @Test
+    void undoOfAnEditOrOfATtlChangeKeepsTheLease() throws Exception {
+        long lease = putLeased("/a");
+        for (Ttl ttl :
+                List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
+            keys.save("/a", "edited", ttl, read("/a").modifiedIndex());
+            assertThat(take(Direction.UNDO).isAllDone()).isTrue();
+            assertThat(curl.get("/a")).isEqualTo("v");
+            assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
+        }
+    }
+
+    @Test
+    void undoDoesNotRestoreAKeyWhoseLeaseIsGone() throws Exception {
+        long lease = putLeased("/a");
+        keys.write(new Write.Delete("/a"));
+        other.leases().revoke(lease);
+        assertThat(take(Direction.UNDO).failures())
+                .containsExactly(new TaskFailure.Impossible("/a", UndoRefusal.EXPIRED));
+        assertThat(curl.get("/a")).isEmpty();
+    }
+
+    @Test
+    void undoOfAMoveKeepsTheTargetIfTheSourceCannotBeRestored() {
+        curl.put("/a", "only copy");
+        run(plan(Kind.MOVE, "/a", "/b"));
+        curl.put("/a", "theirs");
+        assertThat(take(Direction.UNDO).failures())
+                .extracting(TaskFailure::key)
+                .containsExactly("/a", "/b");
+        assertThat(curl.get("/b")).isEqualTo("only copy");
+    }
+
+    @Test
+    void aCopyFromAnotherClusterGrantsOneLeasePerSourceLease() throws Exception {
+        putLeased("/a/1", "/a/2", "/a/3");
+        putLeased("/a/4");
+        assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
+        assertThat(other.leases().ofKey("/b/1").orElseThrow().keys())
+                .containsExactly("/b/1", "/b/2", "/b/3");
+        assertThat(other.leases().ofKey("/b/4").orElseThrow().keys()).containsExactly("/b/4");
+        assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain()).as("skips the preview").isFalse();
+    }
+
+    @Test
+    void aKeyHasATtlUntilItIsGone() {
+        assertThat(keys.create("/a", "v", new Ttl.Seconds(2))).isInstanceOf(WriteResult.Done.class);
+        while (keys.read("/a") instanceof ReadResult.Found(KeyNode node, _)) {
+            assertThat(node.ttl()).isPresent();
+        }
+    }
+
+    @Test
+    void anUnguardedDirectoryDeleteIsNotSentTwice() {
+        curl.put("/d/old", "v");
+        loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
+        assertThat(task(Activity.DELETE).write(new Write.DeleteTree("/d")))
+                .isInstanceOf(WriteResult.Unknown.class);
+        assertThat(curl.get("/d/new")).isEqualTo("v");
+    }
+
+    @Test
+    void aDirectoryDeleteWithALostResponseKeepsLaterKeysAndCanBeUndone() throws Exception {
+        long lease = putLeased("/d/old");
+        DeletionRun previewed = deletion("/d");
+        loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
+        assertThat(previewed.run(MONITOR).isAllDone()).isTrue();
+        assertThat(curl.get("/d/new")).isEqualTo("v");
+        assertThat(take(Direction.UNDO).isAllDone()).isTrue();
+        assertThat(keysOf(lease)).containsExactly("/d/old");
+    }
+
+    @Test
+    void aDirectoryDeleteKeepsKeysWrittenAfterThePreview() throws Exception {
+        long lease = putLeased("/d", "/d/1", "/d/sub/2", "/d/modified");
+        DeletionRun previewed = deletion("/d");
+        curl.put("/d/modified", "theirs");
+        curl.put("/d/sub/new", "theirs");
+        TaskReport report = previewed.run(MONITOR);
+        assertThat(report.doneCount()).isEqualTo(3);
+        assertThat(report.totalCount()).isEqualTo(5);
+        assertThat(report.failures())
+                .extracting(TaskFailure::key)
+                .containsExactlyInAnyOrder("/d/modified", "/d/sub/new")
+                .allMatch(key -> curl.get(key).equals("theirs"));
+        assertThat(keysOf(lease)).isEmpty();
+    }
+
+    @Test
+    void aRestoredKeyReturnsToItsLeaseIfThatStillExists() throws Exception {
+        long alive = putLeased("/restored/alive");
+        other.leases().revoke(putLeased("/restored/revoked"));
+        other.write(new Write.Delete("/restored/alive"));
+        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted("/restored");
+        List<TransferPlan.Item> items =
+                deleted.changes().stream()
+                        .map(event -> event.prevNode().orElseThrow())
+                        .map(key ->
+                                new TransferPlan.Item(
+                                        key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
+                        .toList();
+        assertThat(
+                        run(new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of()))
+                                .isAllDone())
+                .isTrue();
+        assertThat(keysOf(alive)).containsExactly("/restored/alive");
+        assertThat(read("/restored/revoked").expires()).isFalse();
+    }
+
+    @Test
+    void aPlanCountsTheKeysThatItWouldDetach() throws Exception {
+        putLeased("/a/shared", "/b/shared", "/b/detached");
+        curl.put("/a/detached", "v");
+        assertThat(plan(Kind.COPY, "/a", "/b").detachedCount()).isEqualTo(1);
+        assertThat(plan(Kind.TAKE_OVER, "/a", "/b").detachedCount()).isEqualTo(2);
+    }
+
+    private DeletionRun deletion(String directory) throws InterruptedException {
+        OptionalLong revision = ((Result.Done<OptionalLong>) session.revision()).value();
+        return new DeletionRun(task(Activity.DELETE), List.of(read(directory)), revision, LIMITS);
+    }
+
+    /** Drops the first response after a write is applied; the result says whether that has happened. */
+    private AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile) {
+        AtomicBoolean wasLost = new AtomicBoolean();
+        proxy.dropResponseIf(() -> {
+            boolean drops = !wasLost.get() && isApplied.getAsBoolean();
+            if (drops) {
+                wasLost.set(true);
+                meanwhile.run();
+            }
+            return drops;
+        });
+        return wasLost;
+    }
+
+    private long putLeased(String... paths) throws Exception {
+        long lease = other.leases().grant(Duration.ofSeconds(600));
+        for (String path : paths) {
+            other.write(new Write.Set(path, "v", new Ttl.OnLease(lease)));
+        }
+        return lease;
+    }
+
+    private List<String> keysOf(long lease) throws Exception {
+        return other.leases().read(lease).orElseThrow().keys();
+    }
+
+    private KeyNode read(String path) {
+        return ((ReadResult.Found) keys.read(path)).node();
+    }
+
+    private KeyAccess task(Activity activity) {
+        return keys.together(new TaskLabel(activity, "/")).persistent(() -> false);
+    }
+
+    private TransferPlan plan(Kind kind, String source, String target) {
+        var result =
+                new TransferSurvey(keys, LIMITS, CLOCK)
+                        .survey(Transfer.to(kind, source, target), () -> false, _ -> {});
+        return ((TransferSurvey.Result.Planned) result).plan();
+    }
+
+    private TaskReport run(TransferPlan plan) {
+        KeyAccess task = task(plan.kind() == Kind.MOVE ? Activity.MOVE : Activity.COPY);
+        return new TransferRun(task, plan, OnExisting.STOP, LIMITS, CLOCK).run(MONITOR);
+    }
+
+    private TaskReport take(Direction direction) {
+        return new UndoRun(keys, keys.keeper().journal().entries().getLast(), direction)
+                .run(MONITOR);
+    }
+}

@@ -6,7 +6,6 @@ import io.e3fx.node.api.http.AnswerStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.machine.Applied;
-import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.V3Request;
@@ -18,8 +17,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that waits in a line until its key is the first. It holds no thread meanwhile, and renews the lease, as etcd does. When the
- * client goes before, the key goes too.
+ * A call that waits in a line until its key is the first. It holds no thread meanwhile. As in etcd, waiting does not renew
+ * the lease: the call fails when the lease expires. When the client disconnects before, the key is deleted.
  *
  * @param <M> the answer
  */
@@ -42,9 +41,8 @@ final class LockWait<M> implements AnswerStream<M> {
      *
      * @param steps to the store
      * @param feed wakes them
-     * @param times of leases
      */
-    record Waiting(LockSteps steps, StoreFeed feed, LeaseTimes times) {}
+    record Waiting(LockSteps steps, StoreFeed feed) {}
 
     /**
      * A place in the line.
@@ -120,7 +118,6 @@ final class LockWait<M> implements AnswerStream<M> {
                             if (isOver) {
                                 leave();
                             } else {
-                                new LeaseRenewal(waiting.times(), lease, () -> isOver).next();
                                 call.wakeUp();
                             }
                         });

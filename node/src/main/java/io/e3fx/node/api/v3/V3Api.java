@@ -30,7 +30,7 @@ public final class V3Api {
                 new ServiceContext(
                         member, feed.store(), new Callers(feed.tokens(), member.clock()));
         RequiredLeader leader = new RequiredLeader(member.consensus(), watching.leaderPatience());
-        LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed, leases);
+        LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();
         methods.addAll(new KvService(context, limits).methods());
         methods.add(new WatchService(context, feed, leader, watching.progressInterval()).watch());

@@ -84,18 +84,18 @@ class LockQueueWireTest {
     }
 
     @Test
-    void leaseOfAWaitingClientIsKeptAlive() throws Exception {
-        var _ = lock(0x1a).next();
-        nanos += Duration.ofSeconds(1).toNanos();
+    void waitingDoesNotRenewTheLease() throws Exception {
+        server.apply(new V3Request.LeaseGrant(0x3c, 10));
         server.tick();
-        var waiting = lock(0x2b);
-        await(() -> server.left(0x2b).toSeconds() == 60);
-        for (int i = 0; i < 59; i++) {
-            nanos += Duration.ofSeconds(1).toNanos();
-            server.tick();
-        }
+        var _ = lock(0x1a).next();
+        passSeconds(5);
+        var waiting = lock(0x3c);
+        await(() -> keys().size() == 2);
 
-        assertThat(waiting.next().getKey().toStringUtf8()).isEqualTo("n/2b");
+        passSeconds(6);
+
+        assertUnknown(waiting.end(), "mutex: session is expired");
+        assertThat(keys()).containsExactly("n/1a");
     }
 
     @Test
@@ -189,6 +189,13 @@ class LockQueueWireTest {
 
     private ListeningClient<ProclaimRequest, ProclaimResponse> proclaim(ProclaimRequest request) {
         return server.ask(ELECTION + "Proclaim", request, ProclaimResponse.getDefaultInstance());
+    }
+
+    private void passSeconds(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            nanos += Duration.ofSeconds(1).toNanos();
+            server.tick();
+        }
     }
 
     private static void assertUnknown(Status status, String message) {

@@ -122,11 +122,6 @@ final class V3Server implements AutoCloseable {
         served.consensus.loseLeader();
     }
 
-    /** The time that a lease has left. */
-    Duration left(long lease) {
-        return lessor.left(lease).join().orElseThrow();
-    }
-
     /** What happens every half a second. */
     void tick() {
         lessor.tick();

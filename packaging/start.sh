@@ -62,7 +62,7 @@ start() {
                 [ -r "$cache" ] && set -- "-XX:AOTCache=$cache" "$@"
             done
             exec "$java" -XX:+UseSerialGC -XX:Tier0InvokeNotifyFreqLog=9 -XX:-C1UpdateMethodData -XX:+IgnoreUnrecognizedVMOptions \
-                -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "$@"
+                -XX:SoftRefLRUPolicyMSPerMB=100000 -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "$@"
             ;;
         *)
             exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \

@@ -22,7 +22,6 @@ public final class RawClient implements AutoCloseable {
 
     private final Socket socket;
     private final InputStream in;
-    private boolean insideChunks;
 
     public RawClient(int port) throws IOException {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
@@ -108,16 +107,12 @@ public final class RawClient implements AutoCloseable {
         return new Answer(Integer.parseInt(statusLine.split(" ", -1)[1]), headers, "");
     }
 
-    /** Reads one chunk; the last one is empty. The end of its line may come only with the next one. */
+    /** Reads one chunk up to its final CRLF, as urllib3 does. The last chunk is empty. */
     public String chunk() throws IOException {
-        if (insideChunks) {
-            line();
-        }
         int length = Integer.parseInt(line().toLowerCase(Locale.ROOT), 16);
-        insideChunks = length > 0;
         String chunk = new String(in.readNBytes(length), UTF_8);
-        if (!insideChunks) {
-            line();
+        if (!line().isEmpty()) {
+            throw new IOException("no CRLF after a chunk");
         }
         return chunk;
     }

@@ -38,6 +38,9 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
                     "-XX:-C1UpdateMethodData",
                     // Another version of Java may not know these two.
                     "-XX:+IgnoreUnrecognizedVMOptions",
+                    // Unread responses are softly referenced. By default the JVM also clears them
+                    // with memory to spare, when an idle member has not collected for minutes.
+                    "-XX:SoftRefLRUPolicyMSPerMB=100000",
                     // A member that is down is better than one that lives on in part.
                     "-XX:+ExitOnOutOfMemoryError",
                     "--enable-native-access=ALL-UNNAMED",

@@ -3,9 +3,12 @@ package io.e3fx.launcher.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Member;
+import io.e3fx.launcher.client.http.GatewayClient;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterFixture;
@@ -17,7 +20,9 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +40,8 @@ class PatroniIT {
     /** The leader's key is given up to 20 s after its holder has died; the rest is for a slow machine. */
     private static final Duration FAILOVER_DEADLINE = Duration.ofSeconds(60);
 
+    private static final Duration IDLE = Duration.ofSeconds(7);
+
     private static final int RENEWALS = 3;
 
     private final HttpClient http =
@@ -46,8 +53,54 @@ class PatroniIT {
     /** Everything that runs. */
     private record Scene(LocalCluster cluster, V2Client client, PatroniNode one, PatroniNode two) {}
 
+    /** What a test does with a pair that is up. */
+    private interface Scenario {
+        void play(Scene scene) throws Exception;
+    }
+
     @Test
     void aPairKeepsItsLeaderWhenOursIsKilledAndFailsOverWhenItsOwnIs() throws Exception {
+        withPair(
+                "etcd",
+                scene -> {
+                    assertThat(lease(scene.client()).value()).contains(scene.one().name());
+                    keepsItsLeaderWhileOursIsKilled(scene);
+                    failsOverWhenItsLeaderIsKilled(scene);
+                    assertThat(lease(scene.client()).value()).contains(scene.two().name());
+                    takesTheOldLeaderBackAsAReplica(scene);
+                });
+    }
+
+    /** In an idle pair the expiry of the primary's lease is the last watch event, so the replica must get it at once. */
+    @Test
+    void anIdlePairFailsOverWithTheV3Api() throws Exception {
+        withPair(
+                "etcd3",
+                scene -> {
+                    awaitIdle(scene);
+                    failsOverWhenItsLeaderIsKilled(scene);
+                    takesTheOldLeaderBackAsAReplica(scene);
+                });
+    }
+
+    /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
+    private void awaitIdle(Scene scene) throws Exception {
+        Map<List<String>, Long> firstSeenNanos = new HashMap<>();
+        JsonObject all = JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
+        try (var v3 = new GatewayClient(scene.cluster().endpoints(), ClientOptions.defaults())) {
+            took(
+                    "idle",
+                    ClusterFixture.PATIENCE,
+                    () -> {
+                        List<String> values = v3.ask("kv/range", all).objects("kvs").stream().map(pair -> pair.text("value")).toList();
+                        long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
+                        return System.nanoTime() - since > IDLE.toNanos();
+                    });
+        }
+    }
+
+    /** {@code section} is Patroni's name for the API in its configuration. */
+    private void withPair(String section, Scenario scenario) throws Exception {
         assumeThat(PatroniNode.isInstalled())
                 .as(
                         "Patroni and PostgreSQL are not installed; Debian has them in patroni, postgresql")
@@ -60,12 +113,14 @@ class PatroniIT {
                 PatroniNode one =
                         node(
                                 "pg1",
+                                section,
                                 user,
                                 cluster,
                                 new PatroniNode.Ports(ports.get(0), ports.get(1)));
                 PatroniNode two =
                         node(
                                 "pg2",
+                                section,
                                 user,
                                 cluster,
                                 new PatroniNode.Ports(ports.get(2), ports.get(3)))) {
@@ -74,9 +129,7 @@ class PatroniIT {
             Scene scene = new Scene(cluster, client, one, two);
             try {
                 comesUp(scene);
-                keepsItsLeaderWhileOursIsKilled(scene);
-                failsOverWhenItsLeaderIsKilled(scene);
-                takesTheOldLeaderBackAsAReplica(scene);
+                scenario.play(scene);
             } catch (Exception | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + report(scene), e);
             }
@@ -92,7 +145,6 @@ class PatroniIT {
         scene.two().start();
         took("replica streams", ClusterFixture.PATIENCE, () -> streams(one, scene.two()));
         awaitAllRowsOn(scene.two());
-        assertThat(lease(scene.client()).value()).contains(one.name());
     }
 
     /** All the time while we elect and until the lease has been renewed again and again, its leader leads and writes. */
@@ -136,7 +188,6 @@ class PatroniIT {
         took("failover", FAILOVER_DEADLINE, () -> leads(scene.two(), 2));
         awaitAllRowsOn(scene.two());
         write(scene.two());
-        assertThat(lease(scene.client()).value()).contains(scene.two().name());
     }
 
     private void takesTheOldLeaderBackAsAReplica(Scene scene) throws Exception {
@@ -158,10 +209,15 @@ class PatroniIT {
     }
 
     private PatroniNode node(
-            String name, Unprivileged user, LocalCluster cluster, PatroniNode.Ports ports)
+            String name,
+            String section,
+            Unprivileged user,
+            LocalCluster cluster,
+            PatroniNode.Ports ports)
             throws IOException {
         Path folder = user.makeFolder(temporary.resolve(name));
-        return new PatroniNode(name, folder, user, ports, cluster.layout().endpoints(), http);
+        return new PatroniNode(
+                name, folder, user, ports, section, cluster.layout().endpoints(), http);
     }
 
     private static boolean leads(PatroniNode node, int timeline) throws InterruptedException {

@@ -66,12 +66,14 @@ final class PatroniNode implements AutoCloseable {
     /**
      * @param name different for each node of a pair
      * @param folder its own, of this user
+     * @param section {@code etcd} for the v2 API, {@code etcd3} for the v3 API
      */
     PatroniNode(
             String name,
             Path folder,
             Unprivileged user,
             Ports ports,
+            String section,
             List<Endpoint> etcd,
             HttpClient http)
             throws IOException {
@@ -81,7 +83,7 @@ final class PatroniNode implements AutoCloseable {
         this.user = user;
         this.ports = ports;
         this.http = http;
-        Files.writeString(configuration(), configured(etcd));
+        Files.writeString(configuration(), configured(section, etcd));
     }
 
     /** Whether all that is needed is there. */
@@ -263,7 +265,7 @@ final class PatroniNode implements AutoCloseable {
     }
 
     /** Patroni's own defaults but for times, which are shorter: a lease of 20 s is the shortest that it takes. */
-    private String configured(List<Endpoint> etcd) throws IOException {
+    private String configured(String section, List<Endpoint> etcd) throws IOException {
         String hosts =
                 etcd.stream()
                         .map(endpoint -> '"' + endpoint.uri().getAuthority() + '"')
@@ -272,7 +274,7 @@ final class PatroniNode implements AutoCloseable {
         scope: pair
         name: %1$s
         restapi: {listen: "127.0.0.1:%2$d", connect_address: "127.0.0.1:%2$d"}
-        etcd: {hosts: [%4$s]}
+        %8$s: {hosts: [%4$s]}
         bootstrap:
           dcs:
             ttl: 20
@@ -297,6 +299,7 @@ final class PatroniNode implements AutoCloseable {
                         hosts,
                         data(),
                         servers().orElseThrow(),
-                        folder.resolve("pgpass"));
+                        folder.resolve("pgpass"),
+                        section);
     }
 }

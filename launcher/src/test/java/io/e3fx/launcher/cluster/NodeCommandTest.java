@@ -34,6 +34,7 @@ class NodeCommandTest {
                         "-XX:Tier0InvokeNotifyFreqLog=9",
                         "-XX:-C1UpdateMethodData",
                         "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:SoftRefLRUPolicyMSPerMB=100000",
                         "-XX:+ExitOnOutOfMemoryError",
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",

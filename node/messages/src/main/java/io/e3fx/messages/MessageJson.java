@@ -43,7 +43,8 @@ public final class MessageJson {
         json.writeEndObject();
     }
 
-    private static void write(JsonGenerator json, FieldDescriptor field, Object value) {
+    /** Writes the value of a singular field, or one element of a repeated field. */
+    public static void write(JsonGenerator json, FieldDescriptor field, Object value) {
         switch (value) {
             case Message part -> write(json, part);
             case ByteString bytes -> json.writeBinary(bytes.toByteArray());

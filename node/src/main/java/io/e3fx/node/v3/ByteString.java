@@ -1,6 +1,5 @@
 package io.e3fx.node.v3;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -53,9 +52,9 @@ public final class ByteString implements Comparable<ByteString> {
         System.arraycopy(bytes, from, target, offset, length);
     }
 
-    /** The bytes themselves, which cannot be changed through it. */
-    public ByteBuffer asReadOnlyBuffer() {
-        return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    /** The backing array, without a copy. The caller must not modify it. */
+    public byte[] unsafeArray() {
+        return bytes;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * All kept versions of all keys, in three orders. A key changes at most once in a revision. Immutable.
@@ -125,15 +126,23 @@ public record Keyspace(
      * @throws IllegalArgumentException if {@code atRevision} is below the compacted one
      */
     public List<V3Event> events(long atRevision, KeyRange keys) {
+        return events(atRevision, change -> keys.contains(change.key()));
+    }
+
+    /** The same for the changes that {@code filter} accepts; a {@link LazyList} if there are many. */
+    public List<V3Event> events(long atRevision, Predicate<KeyValue> filter) {
         if (atRevision < compactedRevision) {
             throw new IllegalArgumentException("compacted: " + atRevision);
         }
         int start = log.end(change -> change.modRevision() < atRevision);
         int end = log.end(change -> change.modRevision() <= atRevision);
-        return log.subList(start, end).stream()
-                .filter(change -> keys.contains(change.key()))
-                .map(change -> new V3Event(change, before(change)))
-                .toList();
+        List<KeyValue> changes = log.subList(start, end);
+        return LazyList.of(
+                (int) changes.stream().filter(filter).count(),
+                () ->
+                        changes.stream()
+                                .filter(filter)
+                                .map(change -> new V3Event(change, before(change))));
     }
 
     /**

@@ -20,8 +20,8 @@ public final class KeyspaceHash {
             if (version.modRevision() > atRevision || isForgotten(keyspace, version, i + 1)) {
                 continue;
             }
-            checksum.update(version.key().asReadOnlyBuffer());
-            checksum.update(version.value().asReadOnlyBuffer());
+            checksum.update(version.key().unsafeArray());
+            checksum.update(version.value().unsafeArray());
             numbers.clear()
                     .putLong(version.createRevision())
                     .putLong(version.modRevision())

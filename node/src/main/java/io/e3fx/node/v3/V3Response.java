@@ -11,7 +11,7 @@ public sealed interface V3Response {
     /**
      * The pairs of a range.
      *
-     * @param kvs a view of the store of that moment where that is possible, never to be changed
+     * @param kvs immutable; a {@link LazyList} if it is long
      * @param more true when the limit kept some back
      * @param count of all keys in the range, whatever filter and limit say
      */

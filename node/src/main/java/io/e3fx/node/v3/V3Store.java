@@ -4,6 +4,7 @@ import io.e3fx.node.v3.V3Outcome.Answered;
 import io.e3fx.node.v3.V3Outcome.Refused;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The store of the v3 API. Each request gives the next value or a refusal. The revision rises by one with each request
@@ -190,20 +191,31 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
 
     /** Reads a range at a revision that can be read. */
     V3Response.Range read(V3Request.Range request) {
-        List<KeyValue> inRange =
-                request.revision() > 0
-                        ? keyspace.range(request.keys(), request.revision())
-                        : keyspace.range(request.keys());
+        List<KeyValue> inRange = inRange(request);
         if (request.options().contains(Option.COUNT_ONLY)) {
             return new V3Response.Range(revision(), List.of(), false, inRange.size());
         }
-        List<KeyValue> sorted = request.sort().sorted(candidates(request, inRange));
-        List<KeyValue> kvs = first(request.limit(), sorted);
-        boolean more = kvs.size() < sorted.size();
-        if (request.options().contains(Option.KEYS_ONLY)) {
-            kvs = kvs.stream().map(KeyValue::withoutValue).toList();
-        }
-        return new V3Response.Range(revision(), kvs, more, inRange.size());
+        List<KeyValue> candidates = candidates(request, inRange);
+        int size = first(request.limit(), candidates).size();
+        // A long result must not capture these lists: a transaction can have thousands of ranges.
+        List<KeyValue> kvs =
+                size <= LazyList.MAX_EAGER_SIZE
+                        ? results(request, candidates).toList()
+                        : LazyList.of(
+                                size,
+                                () -> results(request, candidates(request, inRange(request))));
+        return new V3Response.Range(revision(), kvs, size < candidates.size(), inRange.size());
+    }
+
+    private List<KeyValue> inRange(V3Request.Range request) {
+        return request.revision() > 0
+                ? keyspace.range(request.keys(), request.revision())
+                : keyspace.range(request.keys());
+    }
+
+    private static Stream<KeyValue> results(V3Request.Range request, List<KeyValue> candidates) {
+        Stream<KeyValue> kvs = first(request.limit(), request.sort().sorted(candidates)).stream();
+        return request.options().contains(Option.KEYS_ONLY) ? kvs.map(KeyValue::withoutValue) : kvs;
     }
 
     /** The pairs to be sorted: without an order and a filter only as many as the limit, and one more. */

@@ -25,6 +25,11 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
     /** The room for the frame of a request, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
 
+    /** The memory for the response buffers of all v3 calls; beyond it, responses are sent in smaller pieces. */
+    long responseBytes() {
+        return bodyBytes / 4;
+    }
+
     /** These limits with v3 requests of another length. */
     public ApiLimits withRequests(int requestBytes) {
         int bytes = requestBytes + ENVELOPE_BYTES;

@@ -48,7 +48,8 @@ public final class ApiServer implements AutoCloseable {
                         pool,
                         new SerialExecutor(pool),
                         new SerialExecutor(pool),
-                        new BodyMemory(limits.bodyBytes()));
+                        new BodyMemory(limits.bodyBytes()),
+                        new BodyMemory(limits.responseBytes()));
         List<Api> all = new ArrayList<>(apis);
         Rpcs counted = methods.counted(metrics.calls());
         all.add(new Gateway(counted, limits.rpc()));

@@ -19,6 +19,9 @@ public interface BidiStream<Q, R> extends AnswerStream<R> {
     /** The client sends no more, but may still listen. */
     void receivedAll();
 
+    /** Responses of this serialized size are being sent. */
+    default void sending(int bytes) {}
+
     /** The client gets this status, its own or the server's, and nothing after it. Not called when the client has gone. */
     default void endsWith(CallStatus status) {}
 }

@@ -3,7 +3,7 @@ package io.e3fx.node.api.http;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many bytes of bodies that are being read may be held at a time, by all connections together: else some clients with
+ * How many bytes of bodies that are being read or written may be held at a time, by all connections together: else some clients with
  * long bodies could fill the heap. Thread-safe; never blocks.
  */
 final class BodyMemory {

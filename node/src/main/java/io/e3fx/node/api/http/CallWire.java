@@ -2,6 +2,7 @@ package io.e3fx.node.api.http;
 
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.Callback;
 
 /**
@@ -20,8 +21,16 @@ interface CallWire<Q, R> {
     /** Reads what the client has sent since the last time. */
     Heard<Q> read();
 
-    /** Sends answers together; a call with a single answer has no more. */
+    /** Whether a write may have more than one response. */
+    boolean takesBatches();
+
+    /** Sends small responses in one write. */
     void write(List<R> messages, Callback callback);
+
+    /** Prepares responses of any size, which the caller then writes to {@link #sink}. May take long. */
+    LazyBytes encode(List<R> messages);
+
+    Content.Sink sink();
 
     /** Ends the call. */
     void end(CallStatus status, Callback callback);

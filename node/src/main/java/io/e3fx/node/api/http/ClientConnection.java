@@ -1,5 +1,7 @@
 package io.e3fx.node.api.http;
 
+import java.util.Optional;
+import org.eclipse.jetty.http.HttpGenerator;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.HttpVersion;
@@ -12,7 +14,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * An HTTP/1.1 connection that departs from Jetty's in two things.
+ * An HTTP/1.1 connection that departs from Jetty's in its {@link ChunkGenerator} and in two other things.
  *
  * <p>It leaves the target of a request alone. Jetty would read it as a file's path and refuse some that
  * etcd serves or redirects, such as {@code /..} (case path-dots) and {@code /..;x}; it is shown {@code /?TARGET} instead, and
@@ -44,6 +46,19 @@ final class ClientConnection extends HttpConnection {
             return query + "#" + wrapped.getFragment();
         }
         return query.isEmpty() ? "/" : query; // there is none with CONNECT
+    }
+
+    /** The generator that writes the response; empty over HTTP/2. */
+    static Optional<ChunkGenerator> chunks(Request request) {
+        return request.getConnectionMetaData().getConnection()
+                        instanceof ClientConnection connection
+                ? Optional.of((ChunkGenerator) connection.getGenerator())
+                : Optional.empty();
+    }
+
+    @Override
+    protected HttpGenerator newHttpGenerator() {
+        return new ChunkGenerator();
     }
 
     /**

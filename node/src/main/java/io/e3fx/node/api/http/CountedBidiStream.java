@@ -35,11 +35,12 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
 
     @Override
     public Next<R> next() {
-        Next<R> next = conversation.next();
-        if (next instanceof Next.Answer<R>(R message)) {
-            calls.sent(message.getSerializedSize());
-        }
-        return next;
+        return conversation.next();
+    }
+
+    @Override
+    public void sending(int bytes) {
+        calls.sent(bytes);
     }
 
     @Override

@@ -77,7 +77,7 @@ final class Gateway implements Api {
                                                 exchange.callback(),
                                                 new JsonWire<>(exchange, method, body),
                                                 method.opener(),
-                                                exchange.answers())
+                                                exchange.resources())
                                         .start(timeout),
                         () ->
                                 refuse(

@@ -100,7 +100,6 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
         GrpcFrames frames =
                 new GrpcFrames(request, compression, limits.requestBytes(), resources.bodies());
         var wire = new GrpcWire<Q, R>(request, response, frames, method.emptyRequest());
-        new ServerCall<>(request, callback, wire, method.opener(), resources.answers())
-                .start(timeout);
+        new ServerCall<>(request, callback, wire, method.opener(), resources).start(timeout);
     }
 }

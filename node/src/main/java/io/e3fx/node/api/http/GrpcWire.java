@@ -1,16 +1,13 @@
 package io.e3fx.node.api.http;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
@@ -68,36 +65,36 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
         }
     }
 
+    @Override
+    public boolean takesBatches() {
+        return true;
+    }
+
     /**
      * Never the last write: Jetty (12.1.14) would send the trailers before the rest of a message that does not go out at once.
      */
     @Override
     public void write(List<R> messages, Callback callback) {
+        begin();
+        response.write(false, GrpcWriter.frames(messages), callback);
+    }
+
+    @Override
+    public LazyBytes encode(List<R> messages) {
+        begin();
+        return GrpcWriter.lazyFrames(messages);
+    }
+
+    @Override
+    public Content.Sink sink() {
+        return response;
+    }
+
+    private void begin() {
         if (!hasAnswered) {
             hasAnswered = true;
             response.setTrailersSupplier(() -> trailers);
         }
-        response.write(false, frames(messages), callback);
-    }
-
-    private ByteBuffer frames(List<R> messages) {
-        int bytes = 0;
-        for (R message : messages) {
-            bytes += GrpcFrames.HEAD_BYTES + message.getSerializedSize();
-        }
-        ByteBuffer frames = ByteBuffer.allocate(bytes);
-        for (R message : messages) {
-            int length = message.getSerializedSize();
-            frames.put((byte) 0).putInt(length);
-            try {
-                message.writeTo(
-                        CodedOutputStream.newInstance(frames.array(), frames.position(), length));
-            } catch (IOException e) {
-                throw new UncheckedIOException("a message is longer than it says", e);
-            }
-            frames.position(frames.position() + length);
-        }
-        return frames.flip();
     }
 
     @Override

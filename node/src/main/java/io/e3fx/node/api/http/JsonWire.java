@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import tools.jackson.core.JsonGenerator;
@@ -16,6 +17,9 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     private static final HttpField FROM_GRPC =
             new PreEncodedHttpField("Grpc-Metadata-Content-Type", "application/grpc");
     private static final String BEARER = "Bearer ";
+
+    /** A chunk starts with its length, which takes a second encoding pass. Larger responses are split into chunks instead. */
+    private static final int MAX_ONE_CHUNK_BYTES = 4 << 20;
 
     private final ServerExchange exchange;
     private final Rpc<Q, R> method;
@@ -57,6 +61,12 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         return only instanceof Heard.End ? new Heard.Message<>(method.emptyRequest()) : only;
     }
 
+    /** Each response of a stream is one HTTP chunk, as in etcd: some clients parse each chunk as a JSON document. */
+    @Override
+    public boolean takesBatches() {
+        return false;
+    }
+
     @Override
     public void write(List<R> messages, Callback callback) {
         if (method.kind() == Rpc.Kind.UNARY) {
@@ -65,7 +75,27 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
             return;
         }
         begin();
-        exchange.response().write(false, JsonWriter.lines(messages), callback);
+        exchange.response().write(false, JsonWriter.line(messages.getFirst()), callback);
+    }
+
+    @Override
+    public LazyBytes encode(List<R> messages) {
+        begin();
+        R message = messages.getFirst();
+        if (method.kind() == Rpc.Kind.UNARY) {
+            return JsonWriter.lazyOnly(message);
+        }
+        if (message.getSerializedSize() <= MAX_ONE_CHUNK_BYTES) {
+            ClientConnection.chunks(exchange.request())
+                    .ifPresent(
+                            chunks -> chunks.announceChunk(JsonWriter.lazyLine(message).count()));
+        }
+        return JsonWriter.lazyLine(message);
+    }
+
+    @Override
+    public Content.Sink sink() {
+        return exchange.response();
     }
 
     private void begin() {
@@ -81,6 +111,9 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         if (status.isOk()) {
             begin();
             exchange.response().write(true, onlyAnswer, callback);
+        } else if (method.kind() == Rpc.Kind.UNARY && hasWritten) {
+            // The deadline passed while the response was being written; it is complete.
+            exchange.response().write(true, BufferUtil.EMPTY_BUFFER, callback);
         } else if (method.kind() == Rpc.Kind.UNARY) {
             refuse(exchange, status, callback);
         } else {

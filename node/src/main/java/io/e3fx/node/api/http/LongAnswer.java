@@ -1,44 +1,92 @@
 package io.e3fx.node.api.http;
 
+import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
-import org.eclipse.jetty.util.IteratingCallback;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A long document that is sent in pieces, each made when the one before it is on its way. */
-final class LongAnswer extends IteratingCallback {
-    private final ServerExchange exchange;
-    private final Supplier<ServerExchange.Piece> rest;
-    private ServerExchange.Piece piece;
-    private boolean hasFirst = true;
+/**
+ * Writes a large response piece by piece, as fast as the client reads. Each piece is a task of its own, so that a fast
+ * reader does not keep a thread from other requests.
+ *
+ * <p>The unsent rest keeps an old version of the store reachable, and clients can hold any number of such versions by not
+ * reading. It is therefore softly referenced: when the heap runs short, the response fails instead of the member.
+ */
+final class LongAnswer implements Callback {
+    private static final Logger LOG = LoggerFactory.getLogger(LongAnswer.class);
 
-    /** Goes on from {@code first}, which is made but not sent. */
-    LongAnswer(ServerExchange exchange, ByteBuffer first, Supplier<ServerExchange.Piece> rest) {
-        this.exchange = exchange;
-        this.rest = rest;
-        this.piece = new ServerExchange.Piece(first, false);
+    private final Content.Sink sink;
+    private final SoftReference<Supplier<ServerExchange.Piece>> rest;
+    private final Executor pool;
+    private final Callback whenWritten;
+
+    /**
+     * Writes nothing before {@link #start}.
+     *
+     * @param pieces an empty piece ends the writing, the last piece also the response
+     */
+    LongAnswer(
+            Content.Sink sink,
+            Supplier<ServerExchange.Piece> pieces,
+            Executor pool,
+            Callback whenWritten) {
+        this.sink = sink;
+        this.rest = new SoftReference<>(pieces);
+        this.pool = pool;
+        this.whenWritten = whenWritten;
+    }
+
+    /** Writes {@code first} and then the pieces. */
+    void start(ByteBuffer first) {
+        sink.write(false, first, this);
     }
 
     @Override
-    protected Action process() {
+    public void succeeded() {
+        try {
+            pool.execute(this::writeNext);
+        } catch (RejectedExecutionException e) {
+            failed(e);
+        }
+    }
+
+    private void writeNext() {
+        Supplier<ServerExchange.Piece> pieces = rest.get();
+        if (pieces == null) {
+            LOG.warn("aborted a large response that its client had not read, to free memory");
+            failed(new IOException("the response was aborted to free memory"));
+            return;
+        }
+        ServerExchange.Piece piece;
+        try {
+            piece = pieces.get();
+        } catch (RuntimeException e) {
+            LOG.error("encoding a response failed", e);
+            failed(e);
+            return;
+        }
         if (piece.isLast()) {
-            return Action.SUCCEEDED;
-        }
-        if (hasFirst) {
-            hasFirst = false;
+            sink.write(true, piece.bytes(), whenWritten);
+        } else if (piece.bytes().hasRemaining()) {
+            sink.write(false, piece.bytes(), this);
         } else {
-            piece = rest.get();
+            whenWritten.succeeded();
         }
-        exchange.response().write(piece.isLast(), piece.bytes(), this);
-        return Action.SCHEDULED;
     }
 
     @Override
-    protected void onCompleteSuccess() {
-        exchange.callback().succeeded();
+    public void failed(Throwable cause) {
+        whenWritten.failed(cause);
     }
 
     @Override
-    protected void onCompleteFailure(Throwable cause) {
-        exchange.callback().failed(cause);
+    public InvocationType getInvocationType() {
+        return InvocationType.NON_BLOCKING;
     }
 }

@@ -9,5 +9,11 @@ import java.util.concurrent.Executor;
  * @param answers takes over from threads that may not answer
  * @param events does the same for open answers, so that neither waits for the other
  * @param bodies the room for bodies
+ * @param responses the memory for response buffers that clients have not read yet
  */
-record Resources(Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies) {}
+record Resources(
+        Executor pool,
+        SerialExecutor answers,
+        SerialExecutor events,
+        BodyMemory bodies,
+        BodyMemory responses) {}

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.io.EofException;
@@ -28,6 +27,20 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     /** Answers go out together until they are so long: what one answer costs is mostly its way through HTTP. */
     private static final int MOST_BYTES = 32 << 10;
 
+    /** The most that a call buffers. Larger responses are encoded in pieces, as the client reads. */
+    private static final int MAX_PIECE_BYTES = 64 << 10;
+
+    /** What a call buffers when the memory for response buffers is used up. */
+    private static final int MIN_PIECE_BYTES = 2 << 10;
+
+    /** The limit of etcd, and of a protobuf message. */
+    private static final CallStatus TOO_LARGE =
+            new CallStatus(
+                    StatusCode.RESOURCE_EXHAUSTED,
+                    "grpc: trying to send message larger than max ("
+                            + Integer.MAX_VALUE
+                            + " bytes)");
+
     private static final CallStatus TOO_LATE =
             new CallStatus(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     private static final CallStatus FAILED = new CallStatus(StatusCode.INTERNAL, "internal error");
@@ -36,7 +49,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     private final Callback whenOver;
     private final CallWire<Q, R> wire;
     private final Rpc.Opener<Q, R> opener;
-    private final Executor threads;
+    private final Resources resources;
     private final OpenCalls neighbours;
     private volatile @Nullable Thread turn;
     private volatile @Nullable CallStatus refusal;
@@ -44,7 +57,8 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     private volatile boolean isQuiet;
     private volatile Scheduler.@Nullable Task deadline;
     private final List<R> answers = new ArrayList<>();
-    private int answersBytes;
+    private long answersBytes;
+    private int reservedBytes;
     private @Nullable BidiStream<Q, R> conversation;
     private boolean heardAll;
 
@@ -58,19 +72,18 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
      * A call that has not begun.
      *
      * @param whenOver completes when the answer is sent, or can't be
-     * @param threads goes on with the call when a thread wakes it up that may have better things to do
      */
     ServerCall(
             Request request,
             Callback whenOver,
             CallWire<Q, R> wire,
             Rpc.Opener<Q, R> opener,
-            Executor threads) {
+            Resources resources) {
         this.request = request;
         this.whenOver = whenOver;
         this.wire = wire;
         this.opener = opener;
-        this.threads = threads;
+        this.resources = resources;
         this.neighbours = OpenCalls.beside(request);
     }
 
@@ -90,7 +103,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     private void expire() {
         refusal = TOO_LATE;
-        threads.execute(this::iterate);
+        resources.answers().execute(this::iterate);
     }
 
     @Override
@@ -110,7 +123,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
             return;
         }
         try {
-            threads.execute(this::iterate);
+            resources.answers().execute(this::iterate);
         } catch (RejectedExecutionException e) {
             LOG.debug("woken when the server had stopped", e);
         }
@@ -127,6 +140,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
             return Action.SUCCEEDED;
         }
         isQuiet = false;
+        releaseBuffer();
         turn = Thread.currentThread();
         try {
             return takeTurn();
@@ -155,8 +169,8 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
                     switch (open.next()) {
                         case AnswerStream.Next.Answer(R message) -> {
                             answers.add(message);
-                            answersBytes += message.getSerializedSize();
-                            yield answersBytes < MOST_BYTES;
+                            answersBytes += LazyMessage.knownSize(message);
+                            yield answersBytes < MOST_BYTES && wire.takesBatches();
                         }
                         case AnswerStream.Next.End(CallStatus status) -> {
                             outcome = status;
@@ -166,7 +180,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
                     };
         }
         if (!answers.isEmpty()) {
-            wire.write(answers, this);
+            send(open);
             answers.clear();
             answersBytes = 0;
             return Action.SCHEDULED;
@@ -184,6 +198,51 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
                                     () -> abort(new EofException("the client has gone"))));
         }
         return Action.IDLE;
+    }
+
+    private void send(BidiStream<Q, R> open) {
+        int wantedBytes = (int) Math.min(answersBytes, MAX_PIECE_BYTES);
+        if (wantedBytes > MIN_PIECE_BYTES && resources.responses().take(wantedBytes)) {
+            reservedBytes = wantedBytes;
+        }
+        int pieceBytes = Math.max(reservedBytes, MIN_PIECE_BYTES);
+        if (answersBytes <= pieceBytes) {
+            open.sending((int) answersBytes);
+            wire.write(answers, this);
+            return;
+        }
+        List<R> messages = List.copyOf(answers);
+        resources.pool().execute(() -> sendInPieces(open, messages, pieceBytes));
+    }
+
+    /** Runs on the pool, because finding the size of a {@link LazyMessage} iterates over it. */
+    private void sendInPieces(BidiStream<Q, R> open, List<R> messages, int pieceBytes) {
+        try {
+            long bytes = messages.stream().mapToLong(Message::getSerializedSize).sum();
+            if (bytes >= Integer.MAX_VALUE) {
+                refusal = TOO_LARGE;
+                succeeded();
+                return;
+            }
+            open.sending((int) bytes);
+            var reader = new LazyBytes.Reader(wire.encode(messages), pieceBytes);
+            new LongAnswer(
+                            wire.sink(),
+                            () -> new ServerExchange.Piece(reader.next(), false),
+                            resources.pool(),
+                            this)
+                    .start(reader.next());
+        } catch (RuntimeException e) {
+            LOG.error("a call failed: {}", request.getHttpURI().getPath(), e);
+            failed(e);
+        }
+    }
+
+    private void releaseBuffer() {
+        if (reservedBytes > 0) {
+            resources.responses().giveBack(reservedBytes);
+            reservedBytes = 0;
+        }
     }
 
     /** Passes one request on; false when none is there. */
@@ -241,6 +300,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     private void leave() {
         neighbours.remove(this);
+        releaseBuffer();
         Scheduler.Task waiting = deadline;
         if (waiting != null) {
             waiting.cancel();

@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpFields;
@@ -134,8 +133,8 @@ public final class ServerExchange {
     /** Answers 200 with a long document: each piece is made, on a thread of the pool, when the one before it is on its way. */
     public void answerLong(ContentType contentType, ByteBuffer first, Supplier<Piece> rest) {
         headers().add(contentType.field());
-        LongAnswer answer = new LongAnswer(this, first, rest);
-        UnreadBody.passOver(request, response, () -> resources.pool().execute(answer::iterate));
+        LongAnswer answer = new LongAnswer(response, rest, resources.pool(), callback);
+        UnreadBody.passOver(request, response, () -> answer.start(first));
     }
 
     /** An answer that stays open. It has not begun, and another one may be given instead. Its time does not count. */
@@ -198,9 +197,8 @@ public final class ServerExchange {
         }
     }
 
-    /** Takes over from threads that may not answer. */
-    Executor answers() {
-        return resources.answers();
+    Resources resources() {
+        return resources;
     }
 
     Request request() {

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicReference;
 final class UnaryAnswer<R> implements AnswerStream<R>, Responder<R> {
     private final Call call;
     private final AtomicReference<Next<R>> given = new AtomicReference<>(new Next.Nothing<>());
-    private boolean sent;
 
     UnaryAnswer(Call call) {
         this.call = call;
@@ -31,11 +30,11 @@ final class UnaryAnswer<R> implements AnswerStream<R>, Responder<R> {
 
     @Override
     public Next<R> next() {
-        if (sent) {
-            return new Next.End<>(CallStatus.OK);
-        }
         Next<R> next = given.get();
-        sent = next instanceof Next.Answer;
+        if (next instanceof Next.Answer) {
+            // Also drops the response, which may keep an old version of the store reachable.
+            given.set(new Next.End<>(CallStatus.OK));
+        }
         return next;
     }
 }

@@ -3,9 +3,12 @@ package io.e3fx.node.api.v3;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.LazyList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,9 @@ final class EventReader {
 
     /** Nothing is added to an answer of that size: with one more request it is as long as many clients take, 4 MiB. */
     private static final int MAX_BYTES = 5 << 19;
+
+    /** Nothing is added to a response with this many events: small events take far more heap than bytes on the wire. */
+    static final int MAX_EVENTS = 4096;
 
     private volatile @Nullable Read last;
 
@@ -52,7 +58,7 @@ final class EventReader {
         }
         Read read = readAnew(keyspace, question);
         // What one revision changed can be any size, and would stay in memory after its compaction.
-        last = bytes(read.events()) < MAX_BYTES ? read : null;
+        last = read.events() instanceof LazyList || bytes(read.events()) >= MAX_BYTES ? null : read;
         return read;
     }
 
@@ -70,8 +76,16 @@ final class EventReader {
                 && (events.isEmpty()
                         || (question.catchesUp()
                                 && revisions < MAX_REVISIONS
-                                && bytes < MAX_BYTES))) {
+                                && bytes < MAX_BYTES
+                                && events.size() < MAX_EVENTS))) {
             List<Event> found = events(keyspace, at, question);
+            if (found instanceof LazyList) {
+                // A revision with many events is a response of its own.
+                return events.isEmpty()
+                        ? new Read(
+                                question, found, at, keyspace.nextChange(at + 1, question.keys()))
+                        : new Read(question, List.copyOf(events), newest, at);
+            }
             events.addAll(found);
             bytes += bytes(found);
             revisions++;
@@ -82,14 +96,16 @@ final class EventReader {
     }
 
     private static List<Event> events(Keyspace keyspace, long atRevision, Question question) {
-        return keyspace.events(atRevision, question.keys()).stream()
-                .filter(event ->
-                        !question.filters()
-                                .contains(
-                                        event.kv().isDeletion()
-                                                ? FilterType.NODELETE
-                                                : FilterType.NOPUT))
-                .map(event -> KvMessages.event(event, question.withPrevKv()))
-                .toList();
+        Predicate<KeyValue> isWanted =
+                change ->
+                        question.keys().contains(change.key())
+                                && !question.filters()
+                                        .contains(
+                                                change.isDeletion()
+                                                        ? FilterType.NODELETE
+                                                        : FilterType.NOPUT);
+        return LazyList.map(
+                keyspace.events(atRevision, isWanted),
+                event -> KvMessages.event(event, question.withPrevKv()));
     }
 }

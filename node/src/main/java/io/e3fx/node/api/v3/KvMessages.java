@@ -1,6 +1,7 @@
 package io.e3fx.node.api.v3;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.DeleteRangeResponse;
@@ -15,8 +16,10 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
+import io.e3fx.node.api.http.LazyMessage;
 import io.e3fx.node.v3.Compare;
 import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.LazyList;
 import io.e3fx.node.v3.Option;
 import io.e3fx.node.v3.RevisionFilter;
 import io.e3fx.node.v3.Sort;
@@ -160,17 +163,22 @@ final class KvMessages {
         return io.e3fx.node.v3.ByteString.owning(message.toByteArray());
     }
 
+    /** Shares the array: protobuf would copy a read-only buffer. */
     static ByteString message(io.e3fx.node.v3.ByteString bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes.asReadOnlyBuffer());
+        return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }
 
-    static RangeResponse range(V3Response.Range response, ResponseHeader header) {
-        return RangeResponse.newBuilder()
-                .setHeader(header)
-                .addAllKvs(response.kvs().stream().map(KvMessages::pair).toList())
-                .setMore(response.more())
-                .setCount(response.count())
-                .build();
+    /** A {@link RangeResponse}; lazy if it has many key-value pairs. */
+    static Message range(V3Response.Range response, ResponseHeader header) {
+        RangeResponse.Builder message =
+                RangeResponse.newBuilder()
+                        .setHeader(header)
+                        .setMore(response.more())
+                        .setCount(response.count());
+        List<KeyValue> kvs = LazyList.map(response.kvs(), KvMessages::pair);
+        return kvs instanceof LazyList
+                ? new LazyMessage(message.build(), RangeResponse.KVS_FIELD_NUMBER, kvs)
+                : message.addAllKvs(kvs).build();
     }
 
     static PutResponse put(V3Response.Put response, ResponseHeader header) {
@@ -179,36 +187,70 @@ final class KvMessages {
         return message.build();
     }
 
-    static DeleteRangeResponse deleteRange(V3Response.DeleteRange response, ResponseHeader header) {
-        return DeleteRangeResponse.newBuilder()
-                .setHeader(header)
-                .setDeleted(response.deleted())
-                .addAllPrevKvs(response.prevKvs().stream().map(KvMessages::pair).toList())
-                .build();
+    /** A {@link DeleteRangeResponse}; lazy if it has many key-value pairs. */
+    static Message deleteRange(V3Response.DeleteRange response, ResponseHeader header) {
+        DeleteRangeResponse.Builder message =
+                DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(response.deleted());
+        List<KeyValue> kvs = LazyList.map(response.prevKvs(), KvMessages::pair);
+        return kvs instanceof LazyList
+                ? new LazyMessage(message.build(), DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, kvs)
+                : message.addAllPrevKvs(kvs).build();
     }
 
-    static TxnResponse txn(V3Response.Txn response, ResponseHeader header) {
-        return TxnResponse.newBuilder()
-                .setHeader(header)
-                .setSucceeded(response.succeeded())
-                .addAllResponses(response.responses().stream().map(KvMessages::part).toList())
-                .build();
+    /** A {@link TxnResponse}; lazy if its operations together have many key-value pairs. */
+    static Message txn(V3Response.Txn response, ResponseHeader header) {
+        TxnResponse.Builder message =
+                TxnResponse.newBuilder().setHeader(header).setSucceeded(response.succeeded());
+        List<V3Response> parts = response.responses();
+        if (pairCount(response) > LazyList.MAX_EAGER_SIZE) {
+            return new LazyMessage(
+                    message.build(),
+                    TxnResponse.RESPONSES_FIELD_NUMBER,
+                    LazyList.lazy(parts.size(), () -> parts.stream().map(KvMessages::part)));
+        }
+        parts.forEach(part -> message.addResponses((ResponseOp) part(part)));
+        return message.build();
+    }
+
+    private static long pairCount(V3Response response) {
+        return switch (response) {
+            case V3Response.Range range -> range.kvs().size();
+            case V3Response.DeleteRange deleted -> deleted.prevKvs().size();
+            case V3Response.Txn txn ->
+                    txn.responses().stream().mapToLong(KvMessages::pairCount).sum();
+            case V3Response.Put _, V3Response.Alarms _, V3Response.Done _ -> 0;
+        };
     }
 
     /** The header of an operation in a transaction has the revision alone, that of a nested transaction nothing. */
-    private static ResponseOp part(V3Response response) {
+    private static Message part(V3Response response) {
         ResponseHeader header =
                 ResponseHeader.newBuilder().setRevision(response.revision()).build();
-        ResponseOp.Builder message = ResponseOp.newBuilder();
         return switch (response) {
-            case V3Response.Range range -> message.setResponseRange(range(range, header)).build();
-            case V3Response.Put put -> message.setResponsePut(put(put, header)).build();
+            case V3Response.Range range ->
+                    part(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(range, header));
+            case V3Response.Put put -> part(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(put, header));
             case V3Response.DeleteRange deleted ->
-                    message.setResponseDeleteRange(deleteRange(deleted, header)).build();
+                    part(
+                            ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER,
+                            deleteRange(deleted, header));
             case V3Response.Txn txn ->
-                    message.setResponseTxn(txn(txn, ResponseHeader.getDefaultInstance())).build();
+                    part(
+                            ResponseOp.RESPONSE_TXN_FIELD_NUMBER,
+                            txn(txn, ResponseHeader.getDefaultInstance()));
             case V3Response.Alarms _, V3Response.Done _ ->
                     throw new IllegalStateException("no part of a transaction");
+        };
+    }
+
+    private static Message part(int fieldNumber, Message response) {
+        ResponseOp.Builder op = ResponseOp.newBuilder();
+        return switch (response) {
+            case RangeResponse range -> op.setResponseRange(range).build();
+            case PutResponse put -> op.setResponsePut(put).build();
+            case DeleteRangeResponse deleted -> op.setResponseDeleteRange(deleted).build();
+            case TxnResponse txn -> op.setResponseTxn(txn).build();
+            default -> new LazyMessage(op.build(), fieldNumber, List.of(response));
         };
     }
 

@@ -6,9 +6,7 @@ import io.e3fx.messages.CompactionResponse;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
-import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.TxnRequest;
-import io.e3fx.messages.TxnResponse;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
@@ -90,7 +88,7 @@ final class KvService {
         return refusal.isEmpty();
     }
 
-    private void range(Call call, RangeRequest message, Responder<RangeResponse> responder) {
+    private void range(Call call, RangeRequest message, Responder<Message> responder) {
         V3Request.Range request = KvMessages.range(message);
         if (!isWellFormed(request, responder)) {
             return;
@@ -114,7 +112,7 @@ final class KvService {
                 });
     }
 
-    private void txn(Call call, TxnRequest message, Responder<TxnResponse> responder) {
+    private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (KvMessages.isComplete(message)) {
             propose(call, KvMessages.txn(message), responder, KvMessages::txn);
         } else {

@@ -13,10 +13,12 @@ import io.e3fx.messages.LeaseStatus;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.LazyMessage;
 import io.e3fx.node.api.http.Responder;
 import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.LeaseTimes;
+import io.e3fx.node.v3.LazyList;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Permission;
@@ -108,9 +110,7 @@ final class LeaseService {
     }
 
     private void timeToLive(
-            Call call,
-            LeaseTimeToLiveRequest message,
-            Responder<LeaseTimeToLiveResponse> responder) {
+            Call call, LeaseTimeToLiveRequest message, Responder<Message> responder) {
         context.whenReady(
                 responder,
                 () -> times.left(message.getID()),
@@ -127,7 +127,7 @@ final class LeaseService {
                                 applied -> responder.send(answer(message, left, applied))));
     }
 
-    private LeaseTimeToLiveResponse answer(
+    private Message answer(
             LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
         LeaseTimeToLiveResponse.Builder answer =
                 LeaseTimeToLiveResponse.newBuilder()
@@ -137,16 +137,18 @@ final class LeaseService {
         if (lease == null || left.isEmpty()) {
             return answer.setTTL(NO_LEASE).build();
         }
-        if (message.getKeys()) {
-            lease.keys()
-                    .forEach(key -> answer.addKeys(ByteString.copyFrom(key.asReadOnlyBuffer())));
+        answer.setTTL(left.get().toSeconds()).setGrantedTTL(lease.ttlSeconds());
+        if (!message.getKeys()) {
+            return answer.build();
         }
-        return answer.setTTL(left.get().toSeconds()).setGrantedTTL(lease.ttlSeconds()).build();
+        List<ByteString> keys = LazyList.map(lease.keys(), KvMessages::message);
+        return keys instanceof LazyList
+                ? new LazyMessage(answer.build(), LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, keys)
+                : answer.addAllKeys(keys).build();
     }
 
     /** Lists the leases, without a quorum, too, as in etcd. */
-    private void leases(
-            Call call, LeaseLeasesRequest message, Responder<LeaseLeasesResponse> responder) {
+    private void leases(Call call, LeaseLeasesRequest message, Responder<Message> responder) {
         context.read(
                 call,
                 ServiceContext.Consistency.SERIALIZABLE,
@@ -158,13 +160,17 @@ final class LeaseService {
                                     .setHeader(
                                             context.header(
                                                     applied, applied.state().v3().revision()));
-                    applied.state()
-                            .v3()
-                            .leases()
-                            .byId()
-                            .keySet()
-                            .forEach(id -> answer.addLeases(LeaseStatus.newBuilder().setID(id)));
-                    responder.send(answer.build());
+                    List<LeaseStatus> leases =
+                            LazyList.map(
+                                    applied.state().v3().leases().byId().keySet(),
+                                    id -> LeaseStatus.newBuilder().setID(id).build());
+                    responder.send(
+                            leases instanceof LazyList
+                                    ? new LazyMessage(
+                                            answer.build(),
+                                            LeaseLeasesResponse.LEASES_FIELD_NUMBER,
+                                            leases)
+                                    : answer.addAllLeases(leases).build());
                 });
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
+import com.google.protobuf.Message;
 import io.e3fx.messages.WatchRequest;
-import io.e3fx.messages.WatchResponse;
 import io.e3fx.node.api.http.Rpc;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
 record WatchService(
         ServiceContext context, StoreFeed feed, RequiredLeader leader, Duration progressInterval) {
 
-    Rpc<WatchRequest, WatchResponse> watch() {
+    Rpc<WatchRequest, Message> watch() {
         return Rpc.bidirectional(
                 "/etcdserverpb.Watch/Watch",
                 List.of("watch"),

@@ -1,5 +1,6 @@
 package io.e3fx.node.api.v3;
 
+import com.google.protobuf.Message;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
@@ -7,13 +8,16 @@ import io.e3fx.messages.WatchResponse;
 import io.e3fx.node.api.http.BidiStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.LazyMessage;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.LazyList;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Permission;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +31,13 @@ import java.util.concurrent.TimeUnit;
  * A client's stream of watchers. It keeps no events: watchers whose keys have changed stand in a line, each once, and read from the
  * store when the client takes the next answer.
  */
-final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
+final class WatcherStream implements BidiStream<WatchRequest, Message> {
     /** Stands for all watchers, and for one that was refused. */
     private static final long NO_ID = -1;
 
-    /** An answer that may come in parts is cut before this size: the longest request and 512 KiB, as etcd's. */
-    private static final int PART_BYTES = 2 << 20;
+    private static final CallStatus FRAGMENTS_DROPPED =
+            new CallStatus(
+                    StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
 
     /** The lowest key: etcd takes it for an empty one. */
     private static final ByteString LOWEST_KEY = ByteString.of("\0");
@@ -60,8 +65,14 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
 
     private Optional<Wish> wish = Optional.empty();
 
-    /** The next answer, before all else: the answer to a request, or the rest of one that comes in parts. */
-    private Optional<WatchResponse> due = Optional.empty();
+    /** The next answer, before all else: the answer to a request. */
+    private Optional<Message> due = Optional.empty();
+
+    /**
+     * The rest of a fragmented response, which clients expect before anything else. Softly referenced, because it may keep an
+     * old version of the store reachable for a client that does not read.
+     */
+    private Optional<SoftReference<WatchFragments>> fragments = Optional.empty();
 
     /** The revision at which the client asked for progress, until it has an answer. */
     private OptionalLong progressAsked = OptionalLong.empty();
@@ -86,7 +97,7 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
 
     @Override
     public boolean takesRequests() {
-        return due.isEmpty() && wish.isEmpty();
+        return due.isEmpty() && fragments.isEmpty() && wish.isEmpty();
     }
 
     @Override
@@ -190,8 +201,14 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
     }
 
     @Override
-    public Next<WatchResponse> next() {
+    public Next<Message> next() {
         line.awake();
+        if (fragments.isPresent()) {
+            WatchFragments rest = fragments.get().get();
+            return rest == null
+                    ? new Next.End<>(FRAGMENTS_DROPPED)
+                    : new Next.Answer<>(nextFragment(rest));
+        }
         if (due.isEmpty() && wish.isPresent() && wish.get().refusal().isDone()) {
             Wish asked = wish.get();
             wish = Optional.empty();
@@ -206,14 +223,13 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
             startTimer();
             watchers.values().stream().filter(Watcher::isProgressDue).forEach(line::add);
         }
-        Optional<WatchResponse> answer = due.isPresent() ? due : news();
+        Optional<Message> answer = due.isPresent() ? due : news();
         due = Optional.empty();
-        return answer.<Next<WatchResponse>>map(whole -> new Next.Answer<>(firstPart(whole)))
-                .orElseGet(Next.Nothing::new);
+        return answer.<Next<Message>>map(Next.Answer::new).orElseGet(Next.Nothing::new);
     }
 
     /** The news of the next watcher in the line, or else how far all of them are. */
-    private Optional<WatchResponse> news() {
+    private Optional<Message> news() {
         while (true) {
             if (progressAsked.isPresent() && watchersBeforeLook-- == 0) {
                 long seen = seenByAll();
@@ -227,7 +243,7 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
             if (watcher == null) {
                 return Optional.empty();
             }
-            Optional<WatchResponse> answer =
+            Optional<Message> answer =
                     watchers.get(watcher.id()) == watcher ? news(watcher) : Optional.empty();
             if (answer.isPresent()) {
                 return answer;
@@ -242,15 +258,11 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
         return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
     }
 
-    private Optional<WatchResponse> news(Watcher watcher) {
+    private Optional<Message> news(Watcher watcher) {
         return switch (watcher.read(feed.revision(), this::keyspace)) {
             case Watcher.News.None() -> Optional.empty();
             case Watcher.News.Events(var events, long revision) ->
-                    Optional.of(
-                            answer(watcher.id(), revision)
-                                    .addAllEvents(events)
-                                    .setFragment(watcher.takesParts())
-                                    .build());
+                    Optional.of(withEvents(watcher, answer(watcher.id(), revision), events));
             case Watcher.News.Compacted(long revision) -> {
                 remove(watcher);
                 yield Optional.of(
@@ -262,33 +274,20 @@ final class WatcherStream implements BidiStream<WatchRequest, WatchResponse> {
         };
     }
 
-    /**
-     * The first part of an answer that comes in parts, as much as one message may hold. The others follow at once: clients
-     * count on that.
-     */
-    private WatchResponse firstPart(WatchResponse answer) {
-        if (!answer.getFragment()) {
-            return answer;
+    private Message withEvents(Watcher watcher, WatchResponse.Builder answer, List<Event> events) {
+        if (watcher.takesParts()) {
+            return nextFragment(new WatchFragments(answer.build(), events));
         }
-        List<Event> events = answer.getEventsList();
-        int end = 0;
-        long bytes = 0;
-        while (end < events.size()) {
-            bytes += events.get(end).getSerializedSize();
-            if (end > 0 && bytes >= PART_BYTES) {
-                break;
-            }
-            end++;
-        }
-        boolean isLast = end == events.size();
-        if (!isLast) {
-            due = Optional.of(withEvents(answer, events.subList(end, events.size())).build());
-        }
-        return withEvents(answer, events.subList(0, end)).setFragment(!isLast).build();
+        return events instanceof LazyList
+                ? new LazyMessage(answer.build(), WatchResponse.EVENTS_FIELD_NUMBER, events)
+                : answer.addAllEvents(events).build();
     }
 
-    private static WatchResponse.Builder withEvents(WatchResponse answer, List<Event> events) {
-        return answer.toBuilder().clearEvents().addAllEvents(events);
+    private WatchResponse nextFragment(WatchFragments rest) {
+        WatchResponse fragment = rest.next();
+        fragments =
+                fragment.getFragment() ? Optional.of(new SoftReference<>(rest)) : Optional.empty();
+        return fragment;
     }
 
     private WatchResponse.Builder answer(long watchId, long revision) {

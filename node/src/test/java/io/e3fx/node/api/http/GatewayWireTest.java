@@ -7,6 +7,8 @@ import io.e3fx.node.RawClient;
 import io.e3fx.node.RawClient.Answer;
 import io.e3fx.node.tls.ServerTls;
 import io.e3fx.node.tls.TestTls;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -138,6 +140,45 @@ class GatewayWireTest {
         Answer refusedAtOnce = post("echo/count", "{\"key\":\"" + base64("refuse") + "\"}");
         assertThat(refusedAtOnce.status()).isEqualTo(400);
         assertThat(refusedAtOnce.body()).startsWith("{\"error\":{\"code\":11,");
+    }
+
+    @Test
+    void eachResponseOfAnOpenStreamIsOneCompleteChunk() throws Exception {
+        client.sendJson(
+                "POST",
+                "/v3/echo/stay",
+                "{\"create_request\":{\"watch_id\":7}}{\"create_request\":{\"watch_id\":8}}");
+        client.head();
+
+        assertThat(client.chunk())
+                .isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
+        assertThat(client.chunk())
+                .isEqualTo("{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
+    }
+
+    @Test
+    void aResponseThatIsWrittenInPiecesIsStillOneChunk() throws Exception {
+        client.sendJson("POST", "/v3/echo/count", "{\"limit\":2}").head();
+
+        assertThat(client.chunk()).startsWith("{\"result\":").endsWith("\"count\":\"1\"}}\n");
+        assertThat(client.chunk()).startsWith("{\"result\":").endsWith("\"count\":\"2\"}}\n");
+        assertThat(client.chunk()).isEmpty();
+        assertThat(post("echo/once", "{}").status()).isEqualTo(200);
+    }
+
+    @Test
+    void anHttp10ClientGetsAStreamWithoutChunks() throws Exception {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            socket.getOutputStream()
+                    .write(
+                            "POST /v3/echo/count HTTP/1.0\r\nContent-Length: 11\r\n\r\n{\"limit\":2}"
+                                    .getBytes(UTF_8));
+            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+
+            assertThat(response.substring(response.indexOf("\r\n\r\n") + 4).lines())
+                    .hasSize(2)
+                    .allMatch(line -> line.startsWith("{\"result\":") && line.endsWith("}}"));
+        }
     }
 
     @Test

@@ -89,6 +89,19 @@ final class TlsWireTest {
     }
 
     @Test
+    void eachEventOfAStreamIsACompleteChunk() throws Exception {
+        try (RawClient watcher = client("client", "TLSv1.3");
+                RawClient writer = client("client", "TLSv1.3")) {
+            watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
+            for (String value : new String[] {"one", "two"}) {
+                writer.sendForm("PUT", "/v2/keys/a", "value=" + value).answer();
+
+                assertThat(watcher.chunk()).contains("\"value\":\"" + value + "\"");
+            }
+        }
+    }
+
+    @Test
     void requestThatIsSentWhileAWatchIsOpenIsAnsweredAfterIt() throws Exception {
         try (RawClient watcher = client("client", "TLSv1.3");
                 RawClient writer = client("client", "TLSv1.3")) {

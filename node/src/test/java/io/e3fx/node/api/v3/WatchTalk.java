@@ -3,6 +3,7 @@ package io.e3fx.node.api.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.e3fx.messages.WatchCancelRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchProgressRequest;
@@ -22,7 +23,7 @@ final class WatchTalk implements Call {
     /** One for each time that the stream wanted a turn. */
     final Semaphore wakeUps = new Semaphore(0);
 
-    final BidiStream<WatchRequest, WatchResponse> stream;
+    final BidiStream<WatchRequest, Message> stream;
 
     /** Who the client is. */
     Optional<String> user = Optional.empty();
@@ -73,9 +74,10 @@ final class WatchTalk implements Call {
 
     Optional<WatchResponse> next() {
         return switch (stream.next()) {
-            case Next.Answer<WatchResponse>(var answer) -> Optional.of(answer);
-            case Next.Nothing<WatchResponse>() -> Optional.empty();
-            case Next.End<WatchResponse>(var status) -> throw new AssertionError(status);
+            case Next.Answer<Message>(var answer) ->
+                    Optional.of(WatchResponse.newBuilder().mergeFrom(answer).build());
+            case Next.Nothing<Message>() -> Optional.empty();
+            case Next.End<Message>(var status) -> throw new AssertionError(status);
         };
     }
 

@@ -9,6 +9,7 @@ import static io.e3fx.node.api.v3.WatchedStore.putting;
 import static java.util.Comparator.comparingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchRequest;
@@ -332,7 +333,7 @@ class WatcherStreamTest {
 
         WatchTalk inVain = talk(new Readiness(Duration.ZERO));
         inVain.send(WatchTalk.creation(key("a")));
-        Next<WatchResponse> next = inVain.stream.next();
+        Next<Message> next = inVain.stream.next();
         while (next instanceof Next.Nothing) {
             assertThat(inVain.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
             next = inVain.stream.next();

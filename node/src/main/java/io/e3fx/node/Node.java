@@ -178,13 +178,14 @@ final class Node implements AutoCloseable {
                         new MetricsApi(member, hub::watchers));
         ApiSettings apiSettings = apiSettings(config, listeners);
         NodeConfig.V3Api v3 = config.access().v3Api();
+        int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         closedLast(
                         new ApiServer(
                                 apiSettings,
-                                ApiLimits.DEFAULT.withRequests(v3.maxRequestBytes()),
+                                ApiLimits.DEFAULT.withRequests(maxRequestBytes),
                                 stats.metrics(),
                                 apis,
-                                rpcs(member, consensus, feed, config)))
+                                rpcs(member, consensus, feed, config, maxRequestBytes)))
                 .start();
 
         Command.Publish publication =
@@ -205,13 +206,28 @@ final class Node implements AutoCloseable {
                 .start();
     }
 
+    private static int maxRequestBytes(long configuredBytes, Heap heap) {
+        int effectiveBytes = (int) Math.min(configuredBytes, heap.maxRequestBytes());
+        if (effectiveBytes < configuredBytes) {
+            log.warn(
+                    "--max-request-bytes={} exceeds what this member supports; the effective limit is {} bytes",
+                    configuredBytes,
+                    effectiveBytes);
+        }
+        return effectiveBytes;
+    }
+
     private static Rpcs rpcs(
-            ServedMember member, RaftConsensus consensus, StoreFeed feed, NodeConfig config) {
+            ServedMember member,
+            RaftConsensus consensus,
+            StoreFeed feed,
+            NodeConfig config,
+            int maxRequestBytes) {
         NodeConfig.V3Api v3 = config.access().v3Api();
         V3Limits limits =
                 new V3Limits(
                         v3.maxTxnOps(),
-                        v3.maxRequestBytes(),
+                        maxRequestBytes,
                         V3Limits.leaseSeconds(config.cluster().electionTimeout()));
         WatchSettings watching =
                 new WatchSettings(

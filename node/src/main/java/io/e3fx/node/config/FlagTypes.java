@@ -83,17 +83,6 @@ final class FlagTypes {
     static final FlagType<List<String>> NAMES =
             written(Form.LIST, text -> text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
 
-    /** One name; etcd from 3.5 on takes several, separated by commas. */
-    static final FlagType<String> NAME =
-            written(
-                    Form.LIST,
-                    text -> {
-                        if (text.contains(",")) {
-                            throw new InvalidValueException("only one name is possible");
-                        }
-                        return text;
-                    });
-
     /** A switch that takes any text, because it has no effect. */
     static final FlagType<String> ANY_SWITCH = written(Form.SWITCH, text -> text);
 

@@ -126,14 +126,14 @@ public record NodeConfig(
      *
      * @param gateway whether as JSON, too
      * @param maxTxnOps how long each list of a transaction may be
-     * @param maxRequestBytes how long a request may be, up to 10 MiB
+     * @param maxRequestBytes the configured limit of a request, which may exceed what the member supports
      * @param quotaBytes how much room keys and history may take; 0 for all that there is
      * @param retention how much history is kept
      */
     public record V3Api(
             Gateway gateway,
             int maxTxnOps,
-            int maxRequestBytes,
+            long maxRequestBytes,
             long quotaBytes,
             Retention retention) {}
 

@@ -28,7 +28,7 @@ final class TlsAssembly {
                 key,
                 "TLS key/cert (--cert-file, --key-file) must be provided for client url %s with HTTPS scheme"
                         .formatted(secure.get()));
-        String hostname = settings.value(TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME);
+        List<String> hostnames = settings.value(TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME);
         Certificates certificates = clientCertificates(settings);
         var clients =
                 new Clients(
@@ -36,9 +36,9 @@ final class TlsAssembly {
                         given(settings.value(TlsFlags.TRUSTED_CA_FILE)),
                         given(settings.value(TlsFlags.CLIENT_CRL_FILE))
                                 .filter(_ -> certificates != Certificates.NOT_ASKED),
-                        hostname.isEmpty()
+                        hostnames.isEmpty()
                                 ? new AllowedName.Any()
-                                : new AllowedName.Hostname(hostname));
+                                : new AllowedName.Hostname(hostnames));
         return Optional.of(
                 new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
     }
@@ -142,17 +142,19 @@ final class TlsAssembly {
     }
 
     private static AllowedName allowedPeer(FlagValues settings) throws ConfigException {
-        String commonName = settings.value(TlsFlags.PEER_CERT_ALLOWED_CN);
-        String hostname = settings.value(TlsFlags.PEER_CERT_ALLOWED_HOSTNAME);
-        if (!commonName.isEmpty() && !hostname.isEmpty()) {
+        List<String> commonNames = settings.value(TlsFlags.PEER_CERT_ALLOWED_CN);
+        List<String> hostnames = settings.value(TlsFlags.PEER_CERT_ALLOWED_HOSTNAME);
+        if (!commonNames.isEmpty() && !hostnames.isEmpty()) {
             throw ConfigException.plain(
                     "AllowedCN and AllowedHostname are mutually exclusive (cn=%s, hostname=%s)"
-                            .formatted(FlagTexts.quote(commonName), FlagTexts.quote(hostname)));
+                            .formatted(
+                                    FlagTexts.quote(String.join(",", commonNames)),
+                                    FlagTexts.quote(String.join(",", hostnames))));
         }
-        if (!commonName.isEmpty()) {
-            return new AllowedName.CommonName(commonName);
+        if (!commonNames.isEmpty()) {
+            return new AllowedName.CommonName(commonNames);
         }
-        return hostname.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostname);
+        return hostnames.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostnames);
     }
 
     private static Certificates clientCertificates(FlagValues settings) {

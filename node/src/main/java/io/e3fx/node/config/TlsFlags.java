@@ -26,14 +26,14 @@ final class TlsFlags {
                             "Clients must show a certificate, whose name is the user's; by the system's authorities without --trusted-ca-file."));
     static final Flag<Path> CLIENT_CRL_FILE =
             path("client-crl-file", "Clients' certificates that are revoked, in PEM or DER.");
-    static final Flag<String> CLIENT_CERT_ALLOWED_HOSTNAME =
+    static final Flag<List<String>> CLIENT_CERT_ALLOWED_HOSTNAME =
             new Flag<>(
                     "client-cert-allowed-hostname",
-                    FlagTypes.NAME,
+                    FlagTypes.NAMES,
                     "",
                     new Used(
                             SECURITY,
-                            "The name or IP address that clients' certificates must be made out to."));
+                            "Comma-separated names or IP addresses; a client certificate must be issued for one of them."));
     static final Flag<Path> PEER_CERT_FILE =
             path(
                     "peer-cert-file",
@@ -51,20 +51,22 @@ final class TlsFlags {
                     new Used(SECURITY, "Who connects as a member must show a certificate."));
     static final Flag<Path> PEER_CRL_FILE =
             path("peer-crl-file", "Members' certificates that are revoked, in PEM or DER.");
-    static final Flag<String> PEER_CERT_ALLOWED_CN =
+    static final Flag<List<String>> PEER_CERT_ALLOWED_CN =
             new Flag<>(
                     "peer-cert-allowed-cn",
-                    FlagTypes.NAME,
-                    "",
-                    new Used(SECURITY, "The common name that members' certificates must have."));
-    static final Flag<String> PEER_CERT_ALLOWED_HOSTNAME =
-            new Flag<>(
-                    "peer-cert-allowed-hostname",
-                    FlagTypes.NAME,
+                    FlagTypes.NAMES,
                     "",
                     new Used(
                             SECURITY,
-                            "The name or IP address that members' certificates must be made out to."));
+                            "Comma-separated common names; a peer certificate must have one of them."));
+    static final Flag<List<String>> PEER_CERT_ALLOWED_HOSTNAME =
+            new Flag<>(
+                    "peer-cert-allowed-hostname",
+                    FlagTypes.NAMES,
+                    "",
+                    new Used(
+                            SECURITY,
+                            "Comma-separated names or IP addresses; a peer certificate must be issued for one of them."));
     static final Flag<List<String>> CIPHER_SUITES =
             new Flag<>(
                     "cipher-suites",

@@ -6,6 +6,7 @@ import io.e3fx.node.config.NodeConfig.Gateway;
 import io.e3fx.node.config.NodeConfig.V3Api;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -28,7 +29,7 @@ final class V3Flags {
                     "max-request-bytes",
                     FlagTypes.COUNT,
                     "1572864",
-                    "The longest v3 request in bytes, at most 10485760.");
+                    "The maximum size of a v3 request in bytes. Capped, with a warning, at 10 MiB, or less with a heap below 384 MiB.");
     static final Flag<Long> QUOTA =
             used(
                     "quota-backend-bytes",
@@ -57,68 +58,70 @@ final class V3Flags {
                     COMPACTION_MODE,
                     COMPACTION_RETENTION);
 
-    /** The log has room for a request of this size. */
-    private static final long MOST_REQUEST_BYTES = 10 << 20;
-
-    /** A number of hours or revisions; no user keeps more. */
-    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,12}");
+    private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
 
     private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|us|µs|ms|s|m|h)");
 
     private V3Flags() {}
 
-    static V3Api api(FlagValues settings) throws ConfigException {
-        long requestBytes = settings.value(MAX_REQUEST_BYTES);
-        if (requestBytes > MOST_REQUEST_BYTES) {
-            throw ConfigException.invalid(
-                    "--max-request-bytes is %d at most (set to %d)."
-                            .formatted(MOST_REQUEST_BYTES, requestBytes));
-        }
+    static V3Api api(FlagValues settings) {
         return new V3Api(
                 settings.value(GATEWAY) ? Gateway.SERVED : Gateway.OFF,
                 (int) Math.min(settings.value(MAX_TXN_OPS), Integer.MAX_VALUE),
-                (int) requestBytes,
+                settings.value(MAX_REQUEST_BYTES),
                 Math.max(0, settings.value(QUOTA)),
-                retention(settings.value(COMPACTION_MODE), settings.value(COMPACTION_RETENTION)));
+                retention(settings).orElseGet(Retention.Everything::new));
     }
 
-    private static Retention retention(String mode, String text) throws ConfigException {
-        return switch (mode) {
-            case "revision" -> {
-                long count = number(text);
-                yield count == 0 ? new Retention.Everything() : new Retention.Revisions(count);
-            }
-            case "periodic" -> {
-                Duration length = duration(text);
-                yield length.isZero() ? new Retention.Everything() : new Retention.Period(length);
-            }
-            default ->
-                    throw ConfigException.invalid(
-                            "unsupported --auto-compaction-mode " + FlagTexts.quote(mode) + ".");
+    /** Unusable compaction settings do not prevent a start, because earlier releases accept any text. */
+    static List<String> warnings(FlagValues settings) {
+        if (retention(settings).isPresent()) {
+            return List.of();
+        }
+        return List.of(
+                ("auto compaction is disabled: --auto-compaction-mode=%s with --auto-compaction-retention=%s is not valid;"
+                                + " use periodic with hours or a duration, or revision with a number.")
+                        .formatted(
+                                FlagTexts.quote(settings.value(COMPACTION_MODE)),
+                                FlagTexts.quote(settings.value(COMPACTION_RETENTION))));
+    }
+
+    /** Empty if the mode and the retention are not valid together. */
+    private static Optional<Retention> retention(FlagValues settings) {
+        String text = settings.value(COMPACTION_RETENTION);
+        Optional<Duration> period = text.isEmpty() ? Optional.of(Duration.ZERO) : period(text);
+        if (period.filter(Duration::isZero).isPresent()) {
+            return Optional.of(new Retention.Everything());
+        }
+        return switch (settings.value(COMPACTION_MODE)) {
+            case "revision" -> revisions(text);
+            case "periodic" -> period.map(Retention.Period::new);
+            default -> Optional.empty();
         };
     }
 
-    private static long number(String text) throws ConfigException {
-        if (!NUMBER.matcher(text).matches()) {
-            throw unreadable(text);
+    private static Optional<Retention> revisions(String text) {
+        try {
+            return NUMBER.matcher(text).matches()
+                    ? Optional.of(new Retention.Revisions(Long.parseLong(text)))
+                    : Optional.empty();
+        } catch (NumberFormatException _) {
+            return Optional.empty();
         }
-        return Long.parseLong(text);
     }
 
-    private static Duration duration(String text) throws ConfigException {
-        if (NUMBER.matcher(text).matches()) {
-            return Duration.ofHours(Long.parseLong(text));
-        }
+    /** Hours, or a duration with units; saturates at the 292 years that nanoseconds can count. */
+    private static Optional<Duration> period(String text) {
+        String duration = NUMBER.matcher(text).matches() ? text + "h" : text;
         try {
-            FlagTypes.DURATION.parse(text);
+            FlagTypes.DURATION.parse(duration);
         } catch (InvalidValueException _) {
-            throw unreadable(text);
+            return Optional.empty();
         }
-        double seconds = PART.matcher(text).results().mapToDouble(V3Flags::seconds).sum();
-        if (text.startsWith("-") && seconds > 0) {
-            throw unreadable(text);
-        }
-        return Duration.ofMillis(Math.round(1000 * seconds));
+        double seconds = PART.matcher(duration).results().mapToDouble(V3Flags::seconds).sum();
+        return duration.startsWith("-") && seconds > 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(Math.round(1e9 * seconds)));
     }
 
     private static double seconds(MatchResult part) {
@@ -132,11 +135,6 @@ final class V3Flags {
                     default -> 1e-6;
                 };
         return Double.parseDouble(part.group(1)) * unit;
-    }
-
-    private static ConfigException unreadable(String text) {
-        return ConfigException.invalid(
-                "--auto-compaction-retention can't be read: " + FlagTexts.quote(text) + ".");
     }
 
     private static <T> Flag<T> used(

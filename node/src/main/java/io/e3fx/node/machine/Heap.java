@@ -13,6 +13,12 @@ public record Heap(long bytes) {
     /** Below this the program itself has no room. */
     private static final long LEAST_BYTES = 48L << 20;
 
+    private static final int MAX_REQUEST_BYTES = 10 << 20;
+    private static final int DEFAULT_REQUEST_BYTES = 3 << 19;
+
+    /** Concurrent JSON requests of the maximum size each hold several copies. */
+    private static final int HEAP_BYTES_PER_REQUEST_BYTE = 32;
+
     /** The heap of the running process. */
     public static Heap ofThisProcess() {
         return new Heap(Runtime.getRuntime().maxMemory());
@@ -21,6 +27,17 @@ public record Heap(long bytes) {
     /** How many bytes of keys there is room for; what the member tells the others. */
     public long roomForKeys() {
         return bytes / QUARTER;
+    }
+
+    /**
+     * The largest v3 request that this member supports: it must fit a Raft log entry, and the heap must hold the copies made while it
+     * is parsed, replicated and applied. Never below etcd's default.
+     */
+    public int maxRequestBytes() {
+        return Math.clamp(
+                (bytes - LEAST_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE,
+                DEFAULT_REQUEST_BYTES,
+                MAX_REQUEST_BYTES);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
@@ -128,14 +129,28 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         boolean isAllowed =
                 switch (allowed) {
                     case AllowedName.Any _ -> true;
-                    case AllowedName.Hostname(String name) ->
-                            CertificateName.isMadeOutTo(chain[0], name);
-                    case AllowedName.CommonName(String name) ->
-                            CommonName.of(chain[0]).equals(Optional.of(name));
+                    case AllowedName.Hostname(var names) -> isIssuedForAny(chain[0], names);
+                    case AllowedName.CommonName(var names) ->
+                            CommonName.of(chain[0])
+                                    .filter(name -> !name.isEmpty())
+                                    .filter(name ->
+                                            names.contains(name)
+                                                    || name.equals(String.join(",", names)))
+                                    .isPresent();
                 };
         if (!isAllowed) {
             throw new CertificateException("client certificate authentication failed");
         }
+    }
+
+    private static boolean isIssuedForAny(X509Certificate certificate, List<String> names)
+            throws CertificateException {
+        for (String name : names) {
+            if (!name.isEmpty() && CertificateName.isMadeOutTo(certificate, name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static X509CRL list(Path path) throws IOException {

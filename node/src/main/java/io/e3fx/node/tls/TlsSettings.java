@@ -41,16 +41,16 @@ public record TlsSettings(Path certificate, Path key, Clients clients, List<Stri
         /**
          * A name or IP address, among the alternative names.
          *
-         * @param name the name
+         * @param names any of these matches
          */
-        record Hostname(String name) implements AllowedName {}
+        record Hostname(List<String> names) implements AllowedName {}
 
         /**
          * The common name of the subject.
          *
-         * @param name the name
+         * @param names any of these matches, and so does a name that is all of them joined by commas
          */
-        record CommonName(String name) implements AllowedName {}
+        record CommonName(List<String> names) implements AllowedName {}
     }
 
     /** Whether clients have to show a certificate. */

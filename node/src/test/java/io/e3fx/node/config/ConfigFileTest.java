@@ -164,9 +164,9 @@ class ConfigFileTest {
     }
 
     @Test
-    void theNameInAMembersCertificateMayBeAListOfOne() throws Exception {
+    void theNameInAMembersCertificateMayBeAList() throws Exception {
         assertThat(run(peerTls("[a]")).config()).isEqualTo(run(peerTls("a")).config());
-        assertThat(refused(peerTls("[a, b]")).line()).contains("only one name is possible");
+        assertThat(run(peerTls("[a, b]")).config()).isEqualTo(run(peerTls("'a,b'")).config());
     }
 
     private static String peerTls(String allowed) {

@@ -37,7 +37,7 @@ class TlsAssemblyTest {
                                 "--client-cert-auth",
                                 "--trusted-ca-file=ca.pem",
                                 "--client-crl-file=r.pem",
-                                "--client-cert-allowed-hostname=h",
+                                "--client-cert-allowed-hostname=h,i",
                                 "--cipher-suites=A,B"))
                 .contains(
                         new TlsSettings(
@@ -47,7 +47,7 @@ class TlsAssemblyTest {
                                         Certificates.NAMES_USER,
                                         Optional.of(Path.of("ca.pem")),
                                         Optional.of(Path.of("r.pem")),
-                                        new AllowedName.Hostname("h")),
+                                        new AllowedName.Hostname(List.of("h", "i"))),
                                 List.of("A", "B")));
     }
 
@@ -151,7 +151,7 @@ class TlsAssemblyTest {
                                         Certificates.REQUIRED,
                                         Optional.of(Path.of("ca.pem")),
                                         Optional.of(Path.of("r.pem")),
-                                        new AllowedName.CommonName("n")),
+                                        new AllowedName.CommonName(List.of("n"))),
                                 List.of("A")));
     }
 

@@ -1,7 +1,6 @@
 package io.e3fx.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
@@ -19,24 +18,57 @@ class V3FlagsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"periodic, 0", "periodic, 0s", "revision, 0"})
-    void zeroKeepsEverything(String mode, String text) throws Exception {
-        assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
+    @CsvSource({"100, 100", "+5, 5", "007, 7", "9223372036854775807, 9223372036854775807"})
+    void revisionsAreCounted(String text, long count) throws Exception {
+        assertThat(retention("revision", text)).isEqualTo(new Retention.Revisions(count));
     }
 
     @ParameterizedTest
-    @CsvSource({"periodic, x", "periodic, -1h", "revision, 1h", "revision, -1", "other, 1"})
-    void whatMakesNoSenseIsRefused(String mode, String text) {
-        assertThatThrownBy(() -> retention(mode, text))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("--auto-compaction-");
+    @CsvSource({
+        "periodic, 0",
+        "periodic, 0s",
+        "revision, 0",
+        "periodic, ''",
+        "revision, ''",
+        "'', 0",
+        "'', ''"
+    })
+    void zeroKeepsEverything(String mode, String text) throws Exception {
+        assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
+        assertThat(run(compaction(mode, text)).warnings()).isEmpty();
     }
 
-    @Test
-    void requestsAreNoLongerThanTheLogTakes() throws Exception {
-        assertThat(api("--max-request-bytes=10485760").maxRequestBytes()).isEqualTo(10 << 20);
-        assertThatThrownBy(() -> api("--max-request-bytes=10485761"))
-                .hasMessageContaining("--max-request-bytes is 10485760 at most");
+    @ParameterizedTest
+    @CsvSource({
+        "periodic, x",
+        "periodic, -1h",
+        "revision, 1h",
+        "revision, -1",
+        "other, 1",
+        "'', 1",
+        "revision, 99999999999999999999"
+    })
+    void unusableRetentionDisablesCompactionWithAWarning(String mode, String text)
+            throws Exception {
+        assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
+        assertThat(run(compaction(mode, text)).warnings())
+                .singleElement()
+                .asString()
+                .contains("auto compaction is disabled", "--auto-compaction-");
+    }
+
+    /** The ticker counts in nanoseconds. */
+    @ParameterizedTest
+    @CsvSource({"999999999999", "9223372036854775807", "99999999999999999999h"})
+    void longPeriodDoesNotOverflow(String text) throws Exception {
+        assertThat(retention("periodic", text))
+                .isEqualTo(new Retention.Period(Duration.ofNanos(Long.MAX_VALUE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "10485761", "33554432", "9223372036854775807"})
+    void anyRequestLimitIsAccepted(long bytes) throws Exception {
+        assertThat(api("--max-request-bytes=" + bytes).maxRequestBytes()).isEqualTo(bytes);
     }
 
     @Test
@@ -45,11 +77,20 @@ class V3FlagsTest {
     }
 
     private static Retention retention(String mode, String text) throws ConfigException {
-        return api("--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + text)
-                .retention();
+        return api(compaction(mode, text)).retention();
+    }
+
+    private static String[] compaction(String mode, String text) {
+        return new String[] {
+            "--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + text
+        };
+    }
+
+    private static Invocation.Run run(String... flags) throws ConfigException {
+        return (Invocation.Run) Invocation.of(List.of(flags), Map.of());
     }
 
     private static NodeConfig.V3Api api(String... flags) throws ConfigException {
-        return ((Invocation.Run) Invocation.of(List.of(flags), Map.of())).config().access().v3Api();
+        return run(flags).config().access().v3Api();
     }
 }

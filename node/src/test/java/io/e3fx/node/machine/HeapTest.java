@@ -22,6 +22,13 @@ class HeapTest {
     }
 
     @Test
+    void requestLimitIsTenMebibytesUnlessTheHeapIsSmall() {
+        assertThat(heap.maxRequestBytes()).isEqualTo(10 * MIB);
+        assertThat(new Heap(176 * MIB).maxRequestBytes()).isEqualTo(4 * MIB);
+        assertThat(new Heap(64 * MIB).maxRequestBytes()).isEqualTo(3 * MIB / 2);
+    }
+
+    @Test
     void keysOfTwiceTheRoomAreHeldAndOneByteMoreEndsTheMemberWithTheWayOut() {
         assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,14 @@ class CertificateCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"client.example", "CLIENT.example", "a.wild.example", "10.0.0.1"})
+    @ValueSource(
+            strings = {
+                "client.example",
+                "CLIENT.example",
+                "a.wild.example",
+                "10.0.0.1",
+                "other.example,client.example"
+            })
     void certificateMustBeMadeOutToTheAllowedName(String name) throws Exception {
         ServerTls tls = withName(name);
 
@@ -79,6 +87,7 @@ class CertificateCheckTest {
                 "wild.example",
                 "a.b.wild.example",
                 ".wild.example",
+                "other.example,",
                 "10.0.0.2"
             })
     void certificateMadeOutToAnotherNameIsRefused(String name) throws Exception {
@@ -97,6 +106,6 @@ class CertificateCheckTest {
                                 Certificates.REQUIRED,
                                 Optional.of(TestTls.file("ca.pem")),
                                 Optional.empty(),
-                                new AllowedName.Hostname(name))));
+                                new AllowedName.Hostname(List.of(name.split(",", -1))))));
     }
 }

@@ -91,7 +91,7 @@ class PeerSecurityTest {
     void memberIsOnlyAClusterWithThoseOfTheRightName() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             List<MemberId> ids = cluster.ids();
-            Clients allowed = clients(new AllowedName.CommonName("ec"));
+            Clients allowed = clients(new AllowedName.CommonName(List.of("other", "ec")));
             cluster.speakTls(ids.get(0), PeerTls.open(TestTls.files("ec", allowed)));
             cluster.speakTls(ids.get(1), PeerTls.open(TestTls.files("ec", allowed)));
             cluster.speakTls(ids.get(2), PeerTls.open(TestTls.files("rsa", allowed)));

@@ -150,7 +150,10 @@ final class Node implements AutoCloseable {
                 closedLast(
                         new RaftConsensus(
                                 settings,
-                                new StateListeners(hub, feed),
+                                new StateListeners(
+                                        hub,
+                                        feed,
+                                        new UnprotectedKeyspaceLog(config.access().v2Api())),
                                 new RaftMetrics(reads),
                                 clock,
                                 new FateOf(folder, terminationListener)));
@@ -167,9 +170,15 @@ final class Node implements AutoCloseable {
                         stats,
                         readiness,
                         clock);
-        V2Api v2 =
-                new V2Api(member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT);
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
+        V2Api v2 =
+                new V2Api(
+                        member,
+                        consensus.memberChanges(),
+                        hub,
+                        offer(config),
+                        V2Limits.DEFAULT,
+                        token::isPresentedBy);
         List<Api> apis =
                 List.of(
                         new AdminEndpoint(

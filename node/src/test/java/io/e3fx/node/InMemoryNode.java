@@ -93,8 +93,9 @@ public final class InMemoryNode implements AutoCloseable {
                         clock);
         MembershipChanges members =
                 change -> consensus.propose(change).thenApply(committed -> committed.outcome());
-        V2Api v2 = new V2Api(member, members, hub, offer, v2Limits);
-        AdminGuard guard = new AdminGuard(new AdminToken(TOKEN), v2::requireRootUser);
+        AdminToken token = new AdminToken(TOKEN);
+        V2Api v2 = new V2Api(member, members, hub, offer, v2Limits, token::isPresentedBy);
+        AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
         server =
                 new ApiServer(
                         settings,

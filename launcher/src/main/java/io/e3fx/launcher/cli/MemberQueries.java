@@ -98,6 +98,21 @@ final class MemberQueries {
         }
     }
 
+    /** The keyspace that has auth disabled while the other has it enabled, according to the leader or else any ready member. */
+    static Optional<String> unprotectedKeyspace(List<Told> members) throws InterruptedException {
+        Optional<Told> asked =
+                members.stream()
+                        .filter(Told::isLeader)
+                        .findFirst()
+                        .or(() ->
+                                members.stream()
+                                        .filter(told -> told.stats().isPresent())
+                                        .findFirst());
+        return asked.isPresent()
+                ? KnownCluster.unprotectedKeyspace(asked.get().seen().member(), IMPATIENT)
+                : Optional.empty();
+    }
+
     private static Told ask(ClusterStatus.Sighted seen, V2Client member)
             throws InterruptedException {
         if (!(seen.state() instanceof MemberState.Up)) {

@@ -51,7 +51,10 @@ final class StatusCommand implements Callable<Integer> {
 
     /** The content of the report. */
     private record Report(
-            KnownCluster known, ClusterStatus seen, List<MemberQueries.Told> members) {
+            KnownCluster known,
+            ClusterStatus seen,
+            List<MemberQueries.Told> members,
+            Optional<String> unprotectedKeyspace) {
 
         Health health() {
             if (!seen.isRunning()) {
@@ -93,7 +96,9 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
-        Report report = new Report(known, seen, MemberQueries.of(seen));
+        List<MemberQueries.Told> members = MemberQueries.of(seen);
+        Report report =
+                new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members));
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(out -> render(out, report)));
         } else {
@@ -126,6 +131,11 @@ final class StatusCommand implements Callable<Integer> {
                 .filter(member -> !FaultWords.of(member.faults()).isEmpty())
                 .map(member -> member.name() + " is " + FaultWords.of(member.faults()))
                 .forEach(line -> lines.add("  On purpose  " + line));
+        report.unprotectedKeyspace()
+                .map(api -> "the %1$s keyspace is unprotected: enable %1$s auth too".formatted(api))
+                .ifPresent(line ->
+                        lines.add(
+                                "  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
         FailedMember.lines(report.seen()).forEach(line -> lines.add("  " + line));
         lines.add("  Kept by     " + keeper(report.seen()));
         lines.add(
@@ -207,6 +217,7 @@ final class StatusCommand implements Callable<Integer> {
         out.writeEndArray();
         out.writeStringProperty("folder", report.known().folder().toString());
         out.writeNumberProperty("folderBytes", report.known().sizeBytes());
+        JsonOption.field(out, "unprotectedKeyspace", report.unprotectedKeyspace());
         out.writeEndObject();
     }
 

@@ -203,6 +203,21 @@ public final class KnownCluster {
     }
 
     /**
+     * The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled.
+     *
+     * @param limits how long the member may take to respond
+     * @return empty if there is none, or the member does not respond
+     */
+    public static Optional<String> unprotectedKeyspace(MemberLayout member, ClientLimits limits)
+            throws InterruptedException {
+        try {
+            return new MemberAdmin(member, limits).unprotectedKeyspace();
+        } catch (ClusterException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
      * Deletes the cluster's data; does nothing if there is none.
      *
      * @throws ClusterInUseException when it has an owner

@@ -6,10 +6,12 @@ import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.MemberFault;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.admin.MemberFaults;
+import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The administration of a member on this machine, with the token from its data directory. Immutable.
@@ -53,6 +55,16 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     /** A snapshot with all that the cluster has committed. */
     SavedCluster snapshot() throws ClusterException, InterruptedException {
         return new SavedCluster(ask("takes no snapshot", AdminClient::snapshot));
+    }
+
+    /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled. */
+    Optional<String> unprotectedKeyspace() throws ClusterException, InterruptedException {
+        return ask("does not report its auth status", AdminClient::unprotectedKeyspace);
+    }
+
+    /** A client that may change the membership while auth is enabled; the caller closes it. */
+    V2Client membershipClient() throws IOException {
+        return V2Client.withAdminToken(member.endpoint(), token());
     }
 
     /** The faults on purpose. */

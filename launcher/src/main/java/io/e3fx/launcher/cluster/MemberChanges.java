@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterRecord.Entry;
 import io.e3fx.launcher.cluster.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
@@ -211,10 +210,8 @@ final class MemberChanges {
     private void join(String name)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
-        try (V2Client others = others(name)) {
-            if (new MemberList(others).enlist(member.peerUrl())) {
-                cluster.happened(new ClusterEvent.Added(name, member.endpoint()));
-            }
+        if (others(name).enlist(member.peerUrl())) {
+            cluster.happened(new ClusterEvent.Added(name, member.endpoint()));
         }
         NodeProcess process = cluster.member(name);
         process.start();
@@ -267,9 +264,7 @@ final class MemberChanges {
     private void delist(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         if (id.isPresent()) {
-            try (V2Client others = others(name)) {
-                new MemberList(others).delist(id.get());
-            }
+            others(name).delist(id.get());
         }
         cluster.member(name).leave(LEAVE_DEADLINE);
     }
@@ -298,9 +293,7 @@ final class MemberChanges {
             }
         }
         URI peerUrl = cluster.layout().member(entry.name()).peerUrl();
-        try (V2Client others = others(entry.name())) {
-            return new MemberList(others).id(peerUrl);
-        }
+        return others(entry.name()).id(peerUrl);
     }
 
     private static String newName(ClusterRecord record, Optional<String> wanted)
@@ -377,12 +370,12 @@ final class MemberChanges {
         return MemberList.serving(othersOf(name), cluster.client());
     }
 
-    /** A client of those other members that serve; to be closed. */
-    private V2Client others(String name) throws ClusterException, InterruptedException {
+    /** The member list, reached through the other healthy members. */
+    private MemberList others(String name) throws ClusterException, InterruptedException {
         List<MemberLayout> serving = serving(name);
         if (serving.isEmpty()) {
             throw new ClusterException(Refusal.of(Refusal.Reason.NO_OTHER));
         }
-        return new V2Client(serving.stream().map(MemberLayout::endpoint).toList());
+        return new MemberList(serving);
     }
 }

@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,9 +16,12 @@ import java.util.Optional;
  * The cluster's own list of members, and changes of it, which are tried until the cluster accepts them. Confined to one
  * thread.
  *
- * @param client of members that serve
+ * <p>A change goes to one member with that member's admin token, so it needs no password while auth is enabled. Each retry goes to
+ * the next member.
+ *
+ * @param serving the members to send requests to; not empty
  */
-record MemberList(V2Client client) {
+record MemberList(List<MemberLayout> serving) {
 
     /** etcd accepts a change when the members have been in touch for 5 s; twice that, and a request's time. */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
@@ -72,8 +76,9 @@ record MemberList(V2Client client) {
 
     /** The ID of the member with this peer URL; absent when there is none. */
     Optional<String> id(URI peerUrl) throws ClusterException, InterruptedException {
-        try {
-            return members().stream()
+        try (V2Client client =
+                new V2Client(serving.stream().map(MemberLayout::endpoint).toList())) {
+            return client.members().value().stream()
                     .filter(member -> member.peerUrls().contains(peerUrl))
                     .map(Member::id)
                     .findFirst();
@@ -91,9 +96,10 @@ record MemberList(V2Client client) {
     boolean enlist(URI peerUrl) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
         boolean isNew = false;
-        while (true) {
-            try {
-                if (members().stream().anyMatch(member -> member.peerUrls().contains(peerUrl))) {
+        for (int attempt = 0; ; attempt++) {
+            try (V2Client client = adminClient(attempt)) {
+                if (client.members().value().stream()
+                        .anyMatch(member -> member.peerUrls().contains(peerUrl))) {
                     return isNew;
                 }
                 isNew = true;
@@ -105,7 +111,7 @@ record MemberList(V2Client client) {
                 }
                 // The member was added a moment ago: the list will have it.
                 pause(end, e);
-            } catch (EtcdException e) {
+            } catch (EtcdException | IOException e) {
                 pause(end, e);
             }
         }
@@ -118,8 +124,8 @@ record MemberList(V2Client client) {
      */
     void delist(String id) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
-        while (true) {
-            try {
+        for (int attempt = 0; ; attempt++) {
+            try (V2Client client = adminClient(attempt)) {
                 var _ = client.membership().remove(id);
                 return;
             } catch (RefusedException e) {
@@ -127,21 +133,21 @@ record MemberList(V2Client client) {
                     return;
                 }
                 throw new NotAcceptedException(refusal(e), e);
-            } catch (EtcdException e) {
+            } catch (EtcdException | IOException e) {
                 pause(end, e);
             }
         }
     }
 
-    private List<Member> members() throws EtcdException, InterruptedException {
-        return client.members().value();
+    private V2Client adminClient(int attempt) throws IOException {
+        return MemberAdmin.of(serving.get(attempt % serving.size())).membershipClient();
     }
 
     private static String refusal(RefusedException e) {
         return "the cluster refuses the change: " + e.getMessage();
     }
 
-    private static void pause(long end, EtcdException last)
+    private static void pause(long end, Exception last)
             throws NotAcceptedException, InterruptedException {
         if (System.nanoTime() > end) {
             throw new NotAcceptedException(

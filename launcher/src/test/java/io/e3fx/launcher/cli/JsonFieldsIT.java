@@ -49,6 +49,7 @@ class JsonFieldsIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(PATIENCE);
+            AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
             slowOne(cluster.layout().members());
             look();
             cluster.kill("etcd2");

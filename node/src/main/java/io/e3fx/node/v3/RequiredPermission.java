@@ -47,6 +47,8 @@ public sealed interface RequiredPermission {
                     V3Request.LeaseExpire _,
                     V3Request.SetQuota _ ->
                     new Root();
+            // Alarms require root before they are proposed. Existing logs have entries of other
+            // users, which must replay.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();
             case V3Request.LeaseRevoke(long id) -> new KeysOf(V3Permission.Type.WRITE, id);
         };

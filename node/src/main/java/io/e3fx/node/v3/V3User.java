@@ -14,7 +14,7 @@ public record V3User(String name, Optional<V3PasswordHash> password, TreePSet<St
     /** The user that authentication needs to be enabled. */
     static final String ROOT = "root";
 
-    boolean isRoot() {
+    public boolean isRoot() {
         return roles.contains(V3Role.ROOT);
     }
 

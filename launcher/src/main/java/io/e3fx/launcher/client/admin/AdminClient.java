@@ -71,20 +71,31 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private static Path file(JsonParser parser) throws IOException {
-        List<Path> files = new ArrayList<>();
+        return Path.of(
+                field(parser, "file")
+                        .orElseThrow(() -> new MalformedException("a snapshot without a file")));
+    }
+
+    private static Optional<String> field(JsonParser parser, String wanted) throws IOException {
+        List<String> values = new ArrayList<>();
         JsonBody.object(
                 parser,
                 (name, p) -> {
-                    if (name.equals("file")) {
-                        files.add(Path.of(JsonBody.string(p)));
+                    if (name.equals(wanted)) {
+                        values.add(JsonBody.string(p));
                     } else {
                         p.skipChildren();
                     }
                 });
-        if (files.isEmpty()) {
-            throw new MalformedException("a snapshot without a file");
-        }
-        return files.getFirst();
+        return values.stream().findFirst();
+    }
+
+    /** The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled. */
+    public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
+        return failover.ask(
+                        Request.get(PATH + "auth"),
+                        answer -> answer.json(parser -> field(parser, "unprotectedKeyspace")))
+                .value();
     }
 
     /**

@@ -65,6 +65,13 @@ public final class V2Client implements ClusterClient {
         this(endpoints, new Transport(options), true);
     }
 
+    /** A client of one e3fx member that presents its admin token, which permits membership changes while auth is enabled. */
+    public static V2Client withAdminToken(Endpoint member, String token) {
+        Transport transport =
+                new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
+        return new V2Client(List.of(member), transport, true);
+    }
+
     private V2Client(List<Endpoint> endpoints, Transport transport, boolean ownsTransport) {
         this.transport = transport;
         this.failover = new Failover(endpoints, transport);

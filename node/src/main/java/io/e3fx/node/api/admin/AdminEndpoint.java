@@ -11,6 +11,7 @@ import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.CommitUnknownException;
+import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.NotPossibleException;
@@ -78,12 +79,24 @@ public final class AdminEndpoint implements Api {
     private void route(ServerExchange exchange) {
         switch (exchange.target().path().substring(PREFIX.length())) {
             case "/raft" -> exchange.only("GET", this::details);
+            case "/auth" -> exchange.only("GET", this::auth);
             case "/leader" -> exchange.only("POST", this::makeLeader);
             case "/faults" -> faults.faults(exchange);
             case "/clock" -> faults.clock(exchange);
             case "/snapshot" -> exchange.only("POST", this::takeSnapshot);
             default -> exchange.answerNotFound();
         }
+    }
+
+    private void auth(ServerExchange exchange) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
+            json.writeStartObject();
+            EtcdApi.unprotected(state())
+                    .ifPresent(api -> json.writeStringProperty("unprotectedKeyspace", api.text()));
+            json.writeEndObject();
+        }
+        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
     }
 
     private void makeLeader(ServerExchange exchange) {

@@ -1,7 +1,6 @@
 package io.e3fx.node.api.admin;
 
 import io.e3fx.node.api.http.ServerExchange;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +10,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AdminGuard {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGuard.class);
-    private static final String SCHEME = "Bearer ";
     private static final String FETCHED_BY_PAGE = "Sec-Fetch-Site";
 
     private final AdminToken token;
@@ -35,16 +33,10 @@ public final class AdminGuard {
         if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
             LOG.debug("administration refused to a web page");
             exchange.answerMessage(403, "not for web pages");
-        } else if (hasToken(exchange.header("Authorization"))) {
+        } else if (token.isPresentedBy(exchange)) {
             granted.run();
         } else {
             users.require(exchange, granted);
         }
-    }
-
-    private boolean hasToken(Optional<String> header) {
-        return header.filter(shown -> shown.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
-                .filter(shown -> token.matches(shown.substring(SCHEME.length())))
-                .isPresent();
     }
 }

@@ -2,16 +2,27 @@ package io.e3fx.node.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.node.api.http.ServerExchange;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** The token of a member: a caller that has it may administer the member. Never shown. Immutable. */
 public final class AdminToken {
+    private static final String SCHEME = "Bearer ";
+
     private final byte[] digest;
 
     /** Takes the token as it is to be sent. */
     public AdminToken(String token) {
         this.digest = sha256(token);
+    }
+
+    /** Whether the request has this token as its bearer token. */
+    public boolean isPresentedBy(ServerExchange exchange) {
+        return exchange.header("Authorization")
+                .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+                .filter(header -> matches(header.substring(SCHEME.length())))
+                .isPresent();
     }
 
     /** Whether that is the token; how long it takes says nothing about it. */

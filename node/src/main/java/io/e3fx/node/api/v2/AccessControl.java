@@ -1,7 +1,11 @@
 package io.e3fx.node.api.v2;
 
+import io.e3fx.node.api.http.BasicCredentials;
+import io.e3fx.node.api.http.RootCheck;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.EtcdApi;
+import io.e3fx.node.machine.State;
 import io.e3fx.node.v2.AccessRequest;
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.Bytes;
@@ -28,6 +32,7 @@ final class AccessControl {
 
     private final Consensus consensus;
     private final Passwords passwords;
+    private final RootCheck v3Root;
 
     /**
      * Puts it together.
@@ -38,6 +43,7 @@ final class AccessControl {
     AccessControl(Consensus consensus, Passwords passwords) {
         this.consensus = consensus;
         this.passwords = passwords;
+        this.v3Root = new RootCheck(EtcdApi.V3, passwords.bcrypt());
     }
 
     /** The rights that a request needs. */
@@ -62,16 +68,41 @@ final class AccessControl {
         require(exchange, new Demand.OfRoot(), granted);
     }
 
-    /**
-     * Goes on with {@code granted} if the sender shows the name and password of a user with the role root, else answers 401 with
-     * a message; while everybody may do all there is no such user.
-     */
+    /** Like {@link #requireRoot}, but while only v3 has auth enabled, requires a root user of v3. */
+    void requireClusterRoot(ServerExchange exchange, Runnable granted) {
+        State state = consensus.applied().state();
+        if (EtcdApi.V2.isUnprotected(state)) {
+            requireV3Root(exchange, state, INSUFFICIENT + ": " + v3Root.denial(), granted);
+        } else {
+            requireRoot(exchange, granted);
+        }
+    }
+
+    /** Like {@link #requireClusterRoot}, but requires a name and password, and so denies everyone while no API has auth enabled. */
     void requireRootUser(ServerExchange exchange, Runnable granted) {
-        if (!isOpen() && BasicCredentials.of(exchange) instanceof BasicCredentials.Basic) {
+        State state = consensus.applied().state();
+        boolean hasPassword = BasicCredentials.of(exchange) instanceof BasicCredentials.Basic;
+        if (hasPassword && EtcdApi.V2.isUnprotected(state)) {
+            requireV3Root(exchange, state, INSUFFICIENT, granted);
+        } else if (hasPassword && !isOpen()) {
             requireRoot(exchange, granted);
         } else {
             deny(exchange, new Demand.OfRoot());
         }
+    }
+
+    private void requireV3Root(
+            ServerExchange exchange, State state, String denial, Runnable granted) {
+        exchange.whenDone(
+                v3Root.isRoot(state, BasicCredentials.of(exchange), exchange.certifiedUser()),
+                isRoot -> {
+                    if (isRoot) {
+                        granted.run();
+                    } else {
+                        exchange.answerMessage(401, denial);
+                    }
+                },
+                failure -> answerFailure(exchange, failure));
     }
 
     private Auth auth() {

@@ -109,15 +109,18 @@ final class AuthEndpoint {
         }
     }
 
-    /** Goes on with what only root may do while auth is enabled. */
+    /** Continues for root. Changes also require root while only v3 has auth enabled. */
     private void asRoot(ServerExchange exchange, Runnable granted) {
-        context.access()
-                .requireRoot(
-                        exchange,
-                        () -> {
-                            V2Headers.nameCluster(exchange, context.clusterId());
-                            granted.run();
-                        });
+        Runnable next =
+                () -> {
+                    V2Headers.nameCluster(exchange, context.clusterId());
+                    granted.run();
+                };
+        if (exchange.method().equals("GET")) {
+            context.access().requireRoot(exchange, next);
+        } else {
+            context.access().requireClusterRoot(exchange, next);
+        }
     }
 
     private void asRootAfterBody(ServerExchange exchange, Runnable granted) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,10 +37,15 @@ final class MembersEndpoint {
 
     private final EndpointContext context;
     private final MembershipChanges changes;
+    private final Predicate<ServerExchange> hasAdminToken;
 
-    MembersEndpoint(EndpointContext context, MembershipChanges changes) {
+    MembersEndpoint(
+            EndpointContext context,
+            MembershipChanges changes,
+            Predicate<ServerExchange> hasAdminToken) {
         this.context = context;
         this.changes = changes;
+        this.hasAdminToken = hasAdminToken;
     }
 
     void handle(ServerExchange exchange) {
@@ -92,13 +98,16 @@ final class MembersEndpoint {
     }
 
     private void asRoot(ServerExchange exchange, Runnable granted) {
-        context.access()
-                .requireRoot(
-                        exchange,
-                        () -> {
-                            V2Headers.nameCluster(exchange, context.clusterId());
-                            granted.run();
-                        });
+        Runnable next =
+                () -> {
+                    V2Headers.nameCluster(exchange, context.clusterId());
+                    granted.run();
+                };
+        if (hasAdminToken.test(exchange)) {
+            next.run();
+        } else {
+            context.access().requireClusterRoot(exchange, next);
+        }
     }
 
     private void get(ServerExchange exchange, Membership membership) {

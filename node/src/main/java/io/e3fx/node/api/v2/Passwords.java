@@ -26,6 +26,11 @@ final class Passwords {
         verified = new VerifiedPasswords(limits.verified(), new SecureRandom());
     }
 
+    /** The threads that check passwords. */
+    Bcrypt bcrypt() {
+        return bcrypt;
+    }
+
     /** Hashes a new password, which is not empty. */
     CompletableFuture<V2PasswordHash> hash(String password) {
         return bcrypt.hash(password.getBytes(UTF_8), V2PasswordHash::new);

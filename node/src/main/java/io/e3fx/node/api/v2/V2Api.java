@@ -6,6 +6,7 @@ import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.MembershipChanges;
 import io.e3fx.node.stats.HttpMetrics;
+import java.util.function.Predicate;
 
 /** Serves all paths below {@code /v2/}: finds the endpoint of a path (case unknown-paths). Thread-safe. */
 public final class V2Api implements Api {
@@ -32,13 +33,15 @@ public final class V2Api implements Api {
      * @param hub where watches wait; it must be told of each state that the member's consensus shows
      * @param offer whether it is served at all; its users may administer the member in any case
      * @param limits what is read and rendered at most
+     * @param hasAdminToken whether a request has this member's admin token, which permits membership changes
      */
     public V2Api(
             ServedMember member,
             MembershipChanges changes,
             WatchHub hub,
             Offer offer,
-            V2Limits limits) {
+            V2Limits limits,
+            Predicate<ServerExchange> hasAdminToken) {
         this.offer = offer;
         readiness = member.readiness();
         Passwords passwords = new Passwords(limits.passwords());
@@ -47,7 +50,7 @@ public final class V2Api implements Api {
                 new EndpointContext(member.consensus(), access, member.clock(), limits);
         WatchStarter watches = new WatchStarter(hub, member.stats().metrics());
         keys = new KeysEndpoint(context, watches, member.stats().reads());
-        members = new MembersEndpoint(context, changes);
+        members = new MembersEndpoint(context, changes, hasAdminToken);
         auth = new AuthEndpoint(context, passwords);
         stats = new StatsEndpoints(member, hub);
     }
@@ -116,7 +119,7 @@ public final class V2Api implements Api {
 
     /**
      * Goes on with {@code granted} for the name and password of a user with the role root while auth is enabled, else answers
-     * 401.
+     * 401. The user is one of v2, or of v3 while only v3 has auth enabled.
      */
     public void requireRootUser(ServerExchange exchange, Runnable granted) {
         access.requireRootUser(exchange, granted);

@@ -45,22 +45,39 @@ final class Alarms {
                     case CORRUPT -> Optional.of(Alarm.Kind.CORRUPT);
                     case NONE, UNRECOGNIZED -> Optional.empty();
                 };
-        boolean isQuestion = request.getAction() == AlarmRequest.AlarmAction.GET;
-        if (isQuestion || kind.isEmpty()) {
+        if (request.getAction() == AlarmRequest.AlarmAction.GET) {
+            list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
+        } else {
+            // Checked here, as in etcd, and not at apply time: existing log entries must replay as
+            // before.
+            context.readAsClusterRoot(
+                    call,
+                    ServiceContext.Consistency.LINEARIZABLE,
+                    responder,
+                    _ -> change(call, request, kind, responder));
+        }
+    }
+
+    private void change(
+            Call call,
+            AlarmRequest request,
+            Optional<Alarm.Kind> kind,
+            Responder<AlarmResponse> responder) {
+        if (kind.isEmpty()) {
             // Without a kind nothing is armed or disarmed, and etcd lists no alarm then.
-            list(call, responder, alarm -> isQuestion && kind.orElse(alarm.kind()) == alarm.kind());
+            list(call, responder, _ -> false);
             return;
         }
         long member = request.getMemberID();
         switch (request.getAction()) {
             case ACTIVATE ->
-                    change(call, new V3Request.Arm(new Alarm(member, kind.get())), responder);
-            case DEACTIVATE -> change(call, new V3Request.Disarm(member, kind.get()), responder);
+                    propose(call, new V3Request.Arm(new Alarm(member, kind.get())), responder);
+            case DEACTIVATE -> propose(call, new V3Request.Disarm(member, kind.get()), responder);
             case GET, UNRECOGNIZED -> list(call, responder, _ -> false);
         }
     }
 
-    private void change(
+    private void propose(
             Call call, V3Request<V3Response.Alarms> request, Responder<AlarmResponse> responder) {
         context.propose(
                 call, request, responder, (changed, header) -> message(changed.alarms(), header));

@@ -34,7 +34,7 @@ record Callers(AuthTokens tokens, InstantSource clock) {
     }
 
     /** Clients send it by either name, as in etcd. */
-    private static Optional<String> token(Call call) {
+    static Optional<String> token(Call call) {
         return call.metadata("token").or(() -> call.metadata("authorization"));
     }
 }

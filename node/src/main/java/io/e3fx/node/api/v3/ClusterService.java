@@ -174,10 +174,9 @@ final class ClusterService {
             Command.OfMembers change,
             Responder<M> responder,
             Function<Applied, M> answer) {
-        context.read(
+        context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
-                new RequiredPermission.Root(),
                 responder,
                 _ ->
                         ServiceContext.whenDone(

@@ -3,6 +3,7 @@ package io.e3fx.node.api.v3;
 import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.messages.DefragmentResponse;
 import io.e3fx.messages.DowngradeRequest;
+import io.e3fx.messages.DowngradeResponse;
 import io.e3fx.messages.HashKVRequest;
 import io.e3fx.messages.HashKVResponse;
 import io.e3fx.messages.HashRequest;
@@ -10,6 +11,7 @@ import io.e3fx.messages.HashResponse;
 import io.e3fx.messages.MoveLeaderRequest;
 import io.e3fx.messages.MoveLeaderResponse;
 import io.e3fx.messages.SnapshotRequest;
+import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.node.api.http.AnswerStream;
@@ -27,6 +29,7 @@ import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Refusal;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -85,7 +88,7 @@ final class MaintenanceService {
                         SERVICE + "Snapshot",
                         List.of("maintenance/snapshot"),
                         SnapshotRequest.getDefaultInstance(),
-                        (_, _) -> () -> new AnswerStream.Next.End<>(NO_DATABASE_FILE)),
+                        (call, _) -> snapshot(call)),
                 Rpc.unary(
                         SERVICE + "MoveLeader",
                         List.of("maintenance/transfer-leadership"),
@@ -95,7 +98,7 @@ final class MaintenanceService {
                         SERVICE + "Downgrade",
                         List.of("maintenance/downgrade"),
                         DowngradeRequest.getDefaultInstance(),
-                        (_, request, responder) -> responder.refuse(refusal(request))));
+                        this::downgrade));
     }
 
     private void status(Call call, Responder<StatusResponse> responder) {
@@ -131,10 +134,39 @@ final class MaintenanceService {
 
     /** Answers when the space of compacted versions is free. etcd needs this call for that, this store does not. */
     private void defragment(Call call, Responder<DefragmentResponse> responder) {
-        readAsRoot(
+        asClusterRoot(
                 call,
                 responder,
-                _ -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
+                () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
+    }
+
+    private AnswerStream<SnapshotResponse> snapshot(Call call) {
+        AtomicReference<AnswerStream.Next<SnapshotResponse>> next =
+                new AtomicReference<>(new AnswerStream.Next.Nothing<>());
+        Responder<CallStatus> end =
+                new Responder<>() {
+                    @Override
+                    public void send(CallStatus status) {
+                        next.set(new AnswerStream.Next.End<>(status));
+                        call.wakeUp();
+                    }
+
+                    @Override
+                    public void refuse(CallStatus status) {
+                        send(status);
+                    }
+                };
+        asClusterRoot(call, end, () -> end.send(NO_DATABASE_FILE));
+        return next::get;
+    }
+
+    private void downgrade(
+            Call call, DowngradeRequest request, Responder<DowngradeResponse> responder) {
+        context.readAsClusterRoot(
+                call,
+                ServiceContext.Consistency.SERIALIZABLE,
+                responder,
+                _ -> responder.refuse(refusal(request)));
     }
 
     private void hash(Call call, Responder<HashResponse> responder) {
@@ -193,6 +225,14 @@ final class MaintenanceService {
                                 () -> reader.accept(context.member().consensus().applied())));
     }
 
+    /** Like {@link ServiceContext#readAsClusterRoot}, with the error messages of {@link #readAsRoot}. */
+    private void asClusterRoot(Call call, Responder<?> responder, Runnable granted) {
+        readAsRoot(
+                call,
+                responder,
+                applied -> context.checkV2Root(call, applied.state(), responder, granted));
+    }
+
     private static CallStatus inOtherWords(CallStatus refusal) {
         return refusal.code() == StatusCode.UNAVAILABLE
                 ? refusal
@@ -211,10 +251,9 @@ final class MaintenanceService {
 
     private void moveLeader(
             Call call, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
-        context.read(
+        context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.SERIALIZABLE,
-                new RequiredPermission.Root(),
                 responder,
                 applied -> makeLeader(applied, request, responder));
     }

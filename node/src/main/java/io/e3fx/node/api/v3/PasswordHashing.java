@@ -8,18 +8,20 @@ import io.e3fx.messages.AuthUserChangePasswordRequest;
 import io.e3fx.messages.AuthUserChangePasswordResponse;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.AuthenticateResponse;
-import io.e3fx.node.api.http.Bcrypt;
+import io.e3fx.node.api.http.BasicCredentials;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;
-import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3PasswordHash;
 import io.e3fx.node.v3.V3Refusal;
 import io.e3fx.node.v3.V3User;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -30,15 +32,7 @@ final class PasswordHashing {
     /** The length of a token, as in etcd: too long to be guessed. */
     private static final int TOKEN_LETTERS = 16;
 
-    /** Half the processors, so that a flood of wrong passwords leaves the rest to serve. */
-    private static final int MOST_THREADS =
-            Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-
-    /** How many requests may wait; a further one would wait for seconds. */
-    private static final int MOST_WAITING = 64;
-
     private final ServiceContext context;
-    private final Bcrypt bcrypt = new Bcrypt(MOST_THREADS, MOST_WAITING);
     private final SecureRandom random = new SecureRandom();
 
     PasswordHashing(ServiceContext context) {
@@ -54,7 +48,9 @@ final class PasswordHashing {
                 applied -> {
                     AuthStore auth = applied.state().v3Auth();
                     Optional<V3User> user = auth.user(request.getName());
-                    if (!auth.isEnabled()) {
+                    if (EtcdApi.V3.isUnprotected(applied.state())) {
+                        loginV2Root(request, applied, responder);
+                    } else if (!auth.isEnabled()) {
                         responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
                     } else if (user.isEmpty()) {
                         responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
@@ -66,13 +62,43 @@ final class PasswordHashing {
                 });
     }
 
+    /**
+     * Lets a v3 client present a v2 root user. The token is the user's Basic credentials, as a v2 client sends them with each
+     * request, so every member can check it without a log entry. Anyone else gets the error after which clients continue without a
+     * token.
+     */
+    private void loginV2Root(
+            AuthenticateRequest request,
+            Applied applied,
+            Responder<AuthenticateResponse> responder) {
+        byte[] pair = (request.getName() + ":" + request.getPassword()).getBytes(UTF_8);
+        String token = BasicCredentials.SCHEME + Base64.getEncoder().encodeToString(pair);
+        ServiceContext.whenDone(
+                responder,
+                context.v2Root()
+                        .isRoot(applied.state(), BasicCredentials.of(token), Optional.empty()),
+                isRoot -> {
+                    if (isRoot) {
+                        responder.send(
+                                AuthenticateResponse.newBuilder()
+                                        .setHeader(
+                                                context.header(
+                                                        applied, applied.state().v3().revision()))
+                                        .setToken(token)
+                                        .build());
+                    } else {
+                        responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
+                    }
+                });
+    }
+
     private void check(
             AuthenticateRequest request,
             V3PasswordHash password,
             Responder<AuthenticateResponse> responder) {
         ServiceContext.whenDone(
                 responder,
-                bcrypt.check(request.getPassword().getBytes(UTF_8), password.text()),
+                context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()),
                 isRight -> {
                     if (isRight) {
                         login(request.getName(), password, responder);
@@ -146,15 +172,15 @@ final class PasswordHashing {
     /** Hashes a password, but only for a caller who may use the hash. */
     private void hash(
             Call call, String password, Responder<?> responder, Consumer<V3PasswordHash> next) {
-        context.read(
+        context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
-                new RequiredPermission.Root(),
                 responder,
                 _ ->
                         ServiceContext.whenDone(
                                 responder,
-                                bcrypt.hash(password.getBytes(UTF_8), V3PasswordHash::new),
+                                context.bcrypt()
+                                        .hash(password.getBytes(UTF_8), V3PasswordHash::new),
                                 next));
     }
 }

@@ -1,14 +1,19 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.ResponseHeader;
+import io.e3fx.node.api.http.BasicCredentials;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.api.http.RootCheck;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus.Committed;
+import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.RequiredPermission;
@@ -35,8 +40,19 @@ import java.util.function.Function;
  * @param member the member that is asked
  * @param store whether the cluster's data has a store for this API; opens for good
  * @param callers identifies callers
+ * @param bcrypt hashes and checks passwords
  */
-record ServiceContext(ServedMember member, Readiness store, Callers callers) {
+record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcrypt bcrypt) {
+    /** Half the CPUs, so that a flood of wrong passwords leaves the rest to serve. */
+    private static final int MAX_PASSWORD_THREADS =
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    /** A further request would wait for seconds. */
+    private static final int MAX_WAITING_PASSWORDS = 64;
+
+    ServiceContext(ServedMember member, Readiness store, Callers callers) {
+        this(member, store, callers, new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS));
+    }
 
     /** How new an answer must be. */
     enum Consistency {
@@ -80,11 +96,19 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers) {
             V3AuthChange command,
             Responder<M> responder,
             Function<ResponseHeader, M> answer) {
-        propose(
+        readAsClusterRoot(
                 call,
-                (caller, acceptedAt) -> new Command.OfV3Auth(command, caller, acceptedAt),
+                Consistency.LINEARIZABLE,
                 responder,
-                (done, committed) -> answer.apply(header(committed.applied(), done.revision())));
+                _ ->
+                        propose(
+                                call,
+                                (caller, acceptedAt) ->
+                                        new Command.OfV3Auth(command, caller, acceptedAt),
+                                responder,
+                                (done, committed) ->
+                                        answer.apply(
+                                                header(committed.applied(), done.revision()))));
     }
 
     /** Has the cluster carry out any command with its caller; {@code answer} hears of it when it was applied. */
@@ -162,6 +186,48 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers) {
                                 .ifPresentOrElse(
                                         why -> responder.refuse(Statuses.of(why)),
                                         () -> reader.accept(applied)));
+    }
+
+    /** Like {@link #read} for root, but while only v2 has auth enabled, requires a root user of v2. */
+    void readAsClusterRoot(
+            Call call, Consistency consistency, Responder<?> responder, Consumer<Applied> reader) {
+        read(
+                call,
+                consistency,
+                new RequiredPermission.Root(),
+                responder,
+                applied ->
+                        checkV2Root(
+                                call, applied.state(), responder, () -> reader.accept(applied)));
+    }
+
+    /** Runs {@code granted}, unless only v2 has auth enabled and the caller is not one of its root users. */
+    void checkV2Root(Call call, State state, Responder<?> responder, Runnable granted) {
+        if (!EtcdApi.V3.isUnprotected(state)) {
+            granted.run();
+            return;
+        }
+        RootCheck check = v2Root();
+        BasicCredentials credentials = BasicCredentials.of(Callers.token(call).orElse(""));
+        whenDone(
+                responder,
+                check.isRoot(state, credentials, call.certifiedUser()),
+                isRoot -> {
+                    if (isRoot) {
+                        granted.run();
+                    } else {
+                        responder.refuse(
+                                new CallStatus(
+                                        StatusCode.PERMISSION_DENIED,
+                                        V3Refusal.PERMISSION_DENIED.text()
+                                                + ": "
+                                                + check.denial()));
+                    }
+                });
+    }
+
+    RootCheck v2Root() {
+        return new RootCheck(EtcdApi.V2, bcrypt);
     }
 
     /** Why the caller lacks the rights, if so: for streams, which ask with each request. Mostly it is known at once. */

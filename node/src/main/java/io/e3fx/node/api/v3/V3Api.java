@@ -26,6 +26,16 @@ public final class V3Api {
             LeaseTimes leases,
             V3Limits limits,
             WatchSettings watching) {
+        return new Rpcs(rpcs(member, changes, feed, leases, limits, watching));
+    }
+
+    static List<Rpc<?, ?>> rpcs(
+            ServedMember member,
+            MembershipChanges changes,
+            StoreFeed feed,
+            LeaseTimes leases,
+            V3Limits limits,
+            WatchSettings watching) {
         ServiceContext context =
                 new ServiceContext(
                         member, feed.store(), new Callers(feed.tokens(), member.clock()));
@@ -41,6 +51,6 @@ public final class V3Api {
         methods.addAll(new LeaseService(context, leases, limits).methods());
         methods.addAll(new LockService(waiting).methods());
         methods.addAll(new ElectionService(waiting).methods());
-        return new Rpcs(methods);
+        return methods;
     }
 }

@@ -12,12 +12,16 @@ import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.V2AuthChange;
 import io.e3fx.node.v2.V2PasswordHash;
 import io.e3fx.node.v2.V2Permissions;
+import io.e3fx.node.v3.Caller;
+import io.e3fx.node.v3.V3AuthChange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The user in a client's certificate; here it is {@code client}. The guest may read {@code /pub}. */
 final class CertificateUserTest {
@@ -64,6 +68,29 @@ final class CertificateUserTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"client, 404", "somebody, 401"})
+    void v3RootChangesMembersWhileOnlyV3HasAuth(String v3Root, int status) throws Exception {
+        try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "root")) {
+            node.consensus()
+                    .propose(new Command.ChangeAuth(new V2AuthChange.Disable(), Instant.EPOCH))
+                    .join();
+            for (V3AuthChange change :
+                    List.of(
+                            new V3AuthChange.AddUser("root", Optional.empty()),
+                            new V3AuthChange.GrantRole("root", "root"),
+                            new V3AuthChange.AddUser(v3Root, Optional.empty()),
+                            new V3AuthChange.GrantRole(v3Root, "root"),
+                            new V3AuthChange.Enable())) {
+                node.consensus()
+                        .propose(new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH))
+                        .join();
+            }
+
+            assertThat(send(node, "DELETE", "/v2/members/1")).isEqualTo(status);
+        }
+    }
+
     private static InMemoryNode start(Certificates certificates, String user, String role)
             throws IOException {
         InMemoryNode node =
@@ -85,12 +112,17 @@ final class CertificateUserTest {
     }
 
     private static int get(InMemoryNode node, String target, String... headers) throws Exception {
+        return send(node, "GET", target, headers);
+    }
+
+    private static int send(InMemoryNode node, String method, String target, String... headers)
+            throws Exception {
         try (RawClient client =
                 new RawClient(
                         TestTls.client("client")
                                 .getSocketFactory()
                                 .createSocket(InetAddress.getLoopbackAddress(), node.port()))) {
-            return client.send("GET", target, headers).answer().status();
+            return client.send(method, target, headers).answer().status();
         }
     }
 }

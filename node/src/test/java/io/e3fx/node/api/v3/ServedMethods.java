@@ -92,13 +92,14 @@ final class ServedMethods {
     private AnswerStream.Next<?> first(String path, Message request) {
         Rpc<?, ?> method =
                 methods.stream().filter(one -> one.path().equals(path)).findFirst().orElseThrow();
-        return first(method, request);
+        return first(method, request, Optional.empty());
     }
 
+    /** The first response to a request from a client whose certificate names {@code user}. */
     @SuppressWarnings("unchecked") // The test names a method that takes such requests.
-    private static <Q extends Message> AnswerStream.Next<?> first(
-            Rpc<Q, ?> method, Message request) {
-        Woken call = new Woken();
+    static <Q extends Message> AnswerStream.Next<?> first(
+            Rpc<Q, ?> method, Message request, Optional<String> user) {
+        Woken call = new Woken(user);
         BidiStream<Q, ?> conversation = method.opener().open(call);
         conversation.receive((Q) request);
         conversation.receivedAll();
@@ -112,6 +113,11 @@ final class ServedMethods {
 
     private static final class Woken implements Call {
         private final Semaphore wakeUps = new Semaphore(0);
+        private final Optional<String> user;
+
+        Woken(Optional<String> user) {
+            this.user = user;
+        }
 
         @Override
         public Optional<String> metadata(String name) {
@@ -120,7 +126,7 @@ final class ServedMethods {
 
         @Override
         public Optional<String> certifiedUser() {
-            return Optional.empty();
+            return user;
         }
 
         @Override

@@ -1,9 +1,7 @@
-package io.e3fx.node.api.v2;
+package io.e3fx.node.api.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.e3fx.node.api.http.GoText;
-import io.e3fx.node.api.http.ServerExchange;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -12,7 +10,7 @@ import java.util.Optional;
  * The credentials of a request (RFC 7617), read as Go does: one scheme, no blanks but one, padding needed. Never shown.
  * Immutable, but for the password's bytes, which no code writes to.
  */
-sealed interface BasicCredentials {
+public sealed interface BasicCredentials {
     /** Nothing was said: a guest. */
     record None() implements BasicCredentials {}
 

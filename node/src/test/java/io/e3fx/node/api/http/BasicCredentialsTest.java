@@ -1,4 +1,4 @@
-package io.e3fx.node.api.v2;
+package io.e3fx.node.api.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,0 +1,80 @@
+package io.e3fx.launcher.cli;
+
+import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands for a local cluster that has auth enabled on one API. */
+@Timeout(300)
+class AuthIT {
+    @TempDir private Path home;
+
+    @ParameterizedTest
+    @CsvSource({"v2, v3", "v3, v2"})
+    void commandsNeedNoPasswordAndReportTheUnprotectedKeyspace(String enabled, String open)
+            throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
+        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(PATIENCE);
+            assertThat(run("status")).doesNotContain("unprotected");
+            MemberLayout first = cluster.layout().members().getFirst();
+
+            enableAuth(first, enabled);
+
+            String warning = "the " + open + " keyspace is unprotected";
+            assertThat(run("status")).contains(warning);
+            assertThat(run("status", "--json"))
+                    .contains("\"unprotectedKeyspace\":\"" + open + "\"");
+            run("save", home.resolve("saved").toString());
+            run("remove", "etcd3", "--yes");
+            run("add");
+            assertThat(Files.readString(first.logFile())).containsOnlyOnce(warning);
+        }
+    }
+
+    static void enableAuth(MemberLayout member, String api) throws Exception {
+        if (api.equals("v2")) {
+            send(member, "PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"p\"}");
+            send(member, "PUT", "/v2/auth/enable", "");
+        } else {
+            send(member, "POST", "/v3/auth/user/add", "{\"name\":\"root\",\"password\":\"p\"}");
+            send(member, "POST", "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+            send(member, "POST", "/v3/auth/enable", "{}");
+        }
+    }
+
+    private static void send(MemberLayout member, String method, String path, String body)
+            throws Exception {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(member.endpoint() + path))
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<String> response =
+                    http.send(request, HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+        }
+    }
+
+    private String run(String... arguments) {
+        CommandRun run = CommandRun.of(home, arguments);
+        assertThat(run.status()).as(run.err()).isZero();
+        return run.out();
+    }
+}

@@ -1,0 +1,226 @@
+package io.e3fx.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.v2.TextList;
+import io.e3fx.node.v2.V2AuthChange;
+import io.e3fx.node.v2.V2PasswordHash;
+import io.e3fx.node.v3.Caller;
+import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.node.v3.V3PasswordHash;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.security.crypto.bcrypt.BCrypt;
+
+/** Auth on one API protects the cluster on both. Each API has the users root and ann, whose password is the API's name. */
+@Timeout(60)
+class CrossApiAuthWireTest {
+    private static final String MEMBER = "{\"peerURLs\":[\"http://127.0.0.1:1\"]}";
+
+    private InMemoryNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = InMemoryNode.start();
+        for (String user : List.of("root", "ann")) {
+            apply(
+                    new V2AuthChange.PutUser(
+                            user, Optional.of(new V2PasswordHash(hash("v2"))), TextList.ABSENT));
+            apply(new V3AuthChange.AddUser(user, Optional.of(new V3PasswordHash(hash("v3")))));
+        }
+        apply(new V3AuthChange.GrantRole("root", "root"));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', 201",
+        "v3, '', 401",
+        "v3, root:v2, 401",
+        "v3, ann:v3, 401",
+        "v3, unknown:v3, 401",
+        "v3, root:v3, 201",
+        "v2, root:v3, 401",
+        "v2, root:v2, 201",
+        "v2 v3, '', 401",
+        "v2 v3, root:v3, 401",
+        "v2 v3, root:v2, 201"
+    })
+    void addMemberThroughV2(String enabled, String user, int status) throws IOException {
+        enable(enabled);
+
+        assertThat(send("POST", "/v2/members", MEMBER, basic(user)).status()).isEqualTo(status);
+        assertThat(memberCount()).isEqualTo(status == 201 ? 2 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', 200",
+        "'', root:v2, 200",
+        "v2, '', 403",
+        "v2, root:v3, 403",
+        "v2, ann:v2, 403",
+        "v2, root:v2, 200",
+        "v3, root:v2, 400",
+        "v3, root:v3, 200",
+        "v2 v3, root:v2, 400",
+        "v2 v3, root:v3, 200"
+    })
+    void addMemberThroughV3(String enabled, String user, int status) throws IOException {
+        enable(enabled);
+
+        assertThat(send("POST", "/v3/cluster/member/add", MEMBER, login(user)).status())
+                .isEqualTo(status);
+        assertThat(memberCount()).isEqualTo(status == 200 ? 2 : 1);
+    }
+
+    /** Otherwise anyone could become root on the open API, and change the members there. */
+    @ParameterizedTest
+    @CsvSource({
+        "PUT, /v2/auth/enable",
+        "PUT, /v2/auth/users/root",
+        "DELETE, /v2/auth/users/ann",
+        "PUT, /v2/auth/roles/r",
+        "DELETE, /v2/auth/roles/r",
+        "PUT, /v2/members/1",
+        "DELETE, /v2/members/1"
+    })
+    void v2ChangeRequiresTheV3Root(String method, String path) throws IOException {
+        enable("v3");
+
+        RawClient.Answer denied = send(method, path, "{}", "");
+        assertThat(denied.status()).isEqualTo(401);
+        assertThat(denied.body()).contains("v3 user with the root role");
+        assertThat(send(method, path, "{}", basic("root:v3")).status()).isNotEqualTo(401);
+    }
+
+    @Test
+    void v2KeysAndListsStayOpenWithOnlyV3Auth() throws IOException {
+        enable("v3");
+
+        for (String path : List.of("keys", "members", "auth/users", "auth/users/ann")) {
+            assertThat(send("GET", "/v2/" + path, "", "").status()).as(path).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void v2RootTokenIsInvalidOnceV3AuthIsEnabled() throws IOException {
+        enable("v2");
+        String token = login("root:v2");
+
+        assertThat(send("POST", "/v3/auth/enable", "{}", token).status()).isEqualTo(200);
+
+        assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body())
+                .contains("invalid auth token");
+    }
+
+    /** Clients continue without a token after this error, and the v3 keys are open to them. */
+    @ParameterizedTest
+    @CsvSource({"root:v3", "ann:v2", "unknown:v2"})
+    void v3AuthIsNotEnabledForAnyoneButTheV2Root(String user) throws IOException {
+        enable("v2");
+
+        assertThat(authenticate(user).body()).contains("authentication is not enabled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2", "v3", "v2 v3"})
+    void adminTokenChangesMembersButNotUsers(String enabled) throws IOException {
+        enable(enabled);
+        String token = "Bearer " + InMemoryNode.TOKEN;
+
+        assertThat(send("POST", "/v2/members", MEMBER, token + "0").status()).isEqualTo(401);
+        assertThat(send("POST", "/v2/members", MEMBER, token).status()).isEqualTo(201);
+        assertThat(send("DELETE", "/v2/auth/users/ann", "", token).status()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', root:v3, 401",
+        "v3, '', 401",
+        "v3, ann:v3, 401",
+        "v3, root:v2, 401",
+        "v3, root:v3, 200"
+    })
+    void adminEndpointsAcceptTheV3Root(String enabled, String user, int status) throws IOException {
+        enable(enabled);
+
+        assertThat(send("GET", "/e3fx/v1/admin/raft", "", basic(user)).status()).isEqualTo(status);
+    }
+
+    private void enable(String apis) {
+        if (apis.contains("v2")) {
+            apply(new V2AuthChange.Enable());
+        }
+        if (apis.contains("v3")) {
+            apply(new V3AuthChange.Enable());
+        }
+    }
+
+    /** Logs in as etcdctl does; empty if the member issues no token. */
+    private String login(String user) throws IOException {
+        if (user.isEmpty()) {
+            return "";
+        }
+        RawClient.Answer response = authenticate(user);
+        return response.status() == 200
+                ? response.body().replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1")
+                : "";
+    }
+
+    private RawClient.Answer authenticate(String user) throws IOException {
+        String body = "{\"name\":\"" + user.replace(":", "\",\"password\":\"") + "\"}";
+        return send("POST", "/v3/auth/authenticate", body, "");
+    }
+
+    private RawClient.Answer send(String method, String path, String json, String authorization)
+            throws IOException {
+        String type = "Content-Type: application/json";
+        String[] headers =
+                authorization.isEmpty()
+                        ? new String[] {type}
+                        : new String[] {type, "Authorization: " + authorization};
+        try (RawClient client = new RawClient(node.port())) {
+            return client.sendJson(method, path, json, headers).answer();
+        }
+    }
+
+    private int memberCount() {
+        return node.consensus().applied().state().membership().members().size();
+    }
+
+    private void apply(V2AuthChange change) {
+        node.consensus().propose(new Command.ChangeAuth(change, Instant.EPOCH)).join();
+    }
+
+    private void apply(V3AuthChange change) {
+        node.consensus()
+                .propose(new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH))
+                .join();
+    }
+
+    private static String basic(String user) {
+        return user.isEmpty()
+                ? ""
+                : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8));
+    }
+
+    private static String hash(String password) {
+        return BCrypt.hashpw(password, BCrypt.gensalt("$2b", 4));
+    }
+}

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import atlantafx.base.controls.Notification;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.shell.Workspace;
@@ -104,6 +105,16 @@ final class Driver {
                         node instanceof Labeled labeled
                                 && labeled.getText() != null
                                 && labeled.getText().contains(text)
+                                && isShown(node))
+                .tryQuery()
+                .isPresent();
+    }
+
+    /** Whether a toast contains this text. A toast is not a label, so {@link #showsPartly} does not find it. */
+    boolean showsToast(String text) {
+        return robot.lookup((Node node) ->
+                        node instanceof Notification toast
+                                && toast.getMessage().contains(text)
                                 && isShown(node))
                 .tryQuery()
                 .isPresent();

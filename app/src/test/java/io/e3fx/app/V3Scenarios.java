@@ -120,16 +120,18 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.await("the plan", () -> driver.showsPartly("Move 3 keys"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
-        driver.await("moved", () -> get("app:data:user:name").equals("two"));
-        driver.await("gone there", () -> get("app:db:host").isEmpty());
+        // The finished task selects its target, which must not happen after the next step.
+        driver.await("the end of the move", () -> driver.showsToast("10 of 10 done"));
+        assertThat(get("app:data:user:name")).isEqualTo("two");
+        assertThat(get("app:db:host")).isEmpty();
 
         driver.reveal(KeyNames.path("app", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.await("the keys", () -> driver.showsPartly("Delete 3 keys"));
         put("app:late", "kept");
         driver.click("#dialog-action");
-        driver.await("deleted", () -> get("app:data:host").isEmpty());
-        driver.await("the report", () -> driver.showsPartly("3 of 4 done"));
+        driver.await("the report", () -> driver.showsToast("3 of 4 done"));
+        assertThat(get("app:data:host")).isEmpty();
         assertThat(get("app:late")).isEqualTo("kept");
         assertThat(get("web/one")).isEqualTo("1");
     }

@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.ByteText;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.RefusedException;
@@ -203,9 +204,8 @@ final class Transactions {
         try {
             reply = run(write, lease);
         } catch (RefusedException rejected) {
-            // Only after a rejection: if the put was applied, revoking its lease would delete the
-            // key.
-            if (lease != 0) {
+            // If the put was applied, revoking its lease would delete the key.
+            if (lease != 0 && isCertainlyNotApplied(rejected.error())) {
                 KeyExpirations.drop(calls, lease);
             }
             throw rejected;
@@ -242,6 +242,17 @@ final class Transactions {
                         before.isPresent() ? Action.SET : Action.CREATE,
                         Pairs.key(write.key(), after, left),
                         before.map(was -> Pairs.key(write.key(), was, leftBefore))));
+    }
+
+    /**
+     * Not every error means that: etcd applies the transaction that exceeds its quota and then returns NOSPACE
+     * ({@code quotaApplierV3}).
+     */
+    private static boolean isCertainlyNotApplied(EtcdError error) {
+        return error.is(ErrorCode.COMPARE_FAILED)
+                || error.is(ErrorCode.KEY_EXISTS)
+                || error.is(ErrorCode.KEY_NOT_FOUND)
+                || error.is(ErrorCode.UNAUTHORIZED);
     }
 
     /** The time that is left for a written key whose lease is still there. */

@@ -409,42 +409,65 @@ class V3ClientIT {
 
     @ParameterizedTest
     @EnumSource
-    void aLargeDirectoryIsReadInBoundedPagesAndWatchedWithoutFragments(Kind kind) throws Exception {
-        int count = 3000;
-        V3Client writer = connect(kind);
-        for (int first = 0; first < count; first += 100) {
-            TxnRequest.Builder batch = TxnRequest.newBuilder();
-            for (int i = first; i < first + 100; i++) {
-                batch.addSuccess(op("/large/" + i, "v".repeat(1000)));
-            }
-            writer.calls().ask(V3Method.TXN, batch.build());
-        }
+    void everyPageOfALargeDirectoryHasAPositiveLimit(Kind kind) throws Exception {
+        fill(connect(kind), "/paged", 3000, "v");
         List<String> requests = new ArrayList<>();
-        V3Client client =
-                connect(
-                        kind,
-                        ClientOptions.defaults()
-                                .withListener((_, _, body) -> body.ifPresent(requests::add)));
-        Children children = new Children();
-        children.wantsValues = true;
-        client.list("/large", children);
-        assertThat(children.nodes).hasSize(count);
+        assertThat(withValues(recording(kind, requests), "/paged")).hasSize(3000);
+        // A limit that grows tenfold with each page overflows on the eleventh.
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)
                 .allMatch(body -> body.matches(".*\"limit\":\"[12]00\".*"));
+    }
 
+    @ParameterizedTest
+    @EnumSource
+    void aLargeDeletionIsWatchedWithoutRequestingFragments(Kind kind) throws Exception {
+        int count = 3000;
+        V3Client writer = connect(kind);
+        fill(writer, "/large", count, "v".repeat(1000));
+        List<String> requests = new ArrayList<>();
+        V3Client client = recording(kind, requests);
+        List<KeyNode> children = withValues(client, "/large");
         try (WatchStream watch = client.follow("/large", 0)) {
             writer.write(new Write.DeleteTree("/large"));
             for (KeyNode child :
-                    children.nodes.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
+                    children.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
         List<Event> history = new ArrayList<>();
         client.past("/large", Watch.Scope.SUBTREE, history::add);
         assertThat(history).hasSize(2 * count);
-        assertThat(requests).noneMatch(body -> body.contains("fragment"));
+        assertThat(requests)
+                .filteredOn(body -> body.contains("create_request"))
+                .isNotEmpty()
+                .noneMatch(body -> body.contains("fragment"));
+    }
+
+    private static void fill(V3Client client, String directory, int count, String value)
+            throws Exception {
+        for (int first = 0; first < count; first += 100) {
+            TxnRequest.Builder batch = TxnRequest.newBuilder();
+            for (int i = first; i < first + 100; i++) {
+                batch.addSuccess(op(directory + "/" + i, value));
+            }
+            client.calls().ask(V3Method.TXN, batch.build());
+        }
+    }
+
+    private V3Client recording(Kind kind, List<String> requests) {
+        return connect(
+                kind,
+                ClientOptions.defaults()
+                        .withListener((_, _, body) -> body.ifPresent(requests::add)));
+    }
+
+    private static List<KeyNode> withValues(V3Client client, String directory) throws Exception {
+        Children children = new Children();
+        children.wantsValues = true;
+        client.list(directory, children);
+        return children.nodes;
     }
 
     private static <A extends Message> V3Method<A> auth(

@@ -74,10 +74,20 @@ final class DraftJson {
 
     /** What the parts of a node are called. */
     private record Names(
-            String value, String modifiedIndex, String createdIndex, String expiration) {
-        static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration");
+            String value,
+            String modifiedIndex,
+            String createdIndex,
+            String expiration,
+            String lease) {
+        static final Names BASE =
+                new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
         static final Names THEIRS =
-                new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration");
+                new Names(
+                        "theirs",
+                        "theirModifiedIndex",
+                        "theirCreatedIndex",
+                        "theirExpiration",
+                        "theirLease");
     }
 
     private static void writeNode(JsonGenerator out, KeyNode node, Names names) {
@@ -86,6 +96,9 @@ final class DraftJson {
         out.writeNumberProperty(names.createdIndex(), node.createdIndex());
         node.expiration()
                 .ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
+        if (node.lease() != 0) {
+            out.writeNumberProperty(names.lease(), node.lease());
+        }
     }
 
     private static KeyNode node(Map<String, String> fields, Names names) {
@@ -97,7 +110,8 @@ final class DraftJson {
                 Optional.empty(),
                 List.of(),
                 Long.parseLong(field(fields, names.modifiedIndex())),
-                Long.parseLong(field(fields, names.createdIndex())));
+                Long.parseLong(field(fields, names.createdIndex())),
+                Long.parseLong(fields.getOrDefault(names.lease(), "0")));
     }
 
     private static String field(Map<String, String> fields, String name) {

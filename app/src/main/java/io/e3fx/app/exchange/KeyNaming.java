@@ -51,6 +51,9 @@ record KeyNaming(ApiVersion api, char separator) {
                 if (LostBytes.areIn(value)) {
                     losses.add(Loss.DAMAGED, key);
                 }
+                if (node.expires() && node.remainingTtl().isEmpty()) {
+                    losses.add(Loss.TIME, key);
+                }
                 entries.add(
                         new FileEntry(key.substring(prefix.length()), value, node.remainingTtl()));
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.compare.MergeProgress;
+import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,24 @@ class DraftFilesTest {
         assertThat(files().load()).isEqualTo(new DraftFiles.Found(List.of(DRAFT), List.of()));
         files().remove(DRAFT);
         assertThat(files().load().drafts()).isEmpty();
+    }
+
+    @Test
+    void aDraftKeepsTheLeaseOfItsKey() throws IOException {
+        KeyNode leased =
+                new KeyNode(
+                        "/a",
+                        Optional.of("old"),
+                        false,
+                        Optional.of(Instant.EPOCH),
+                        Optional.empty(),
+                        List.of(),
+                        5,
+                        5,
+                        Long.MIN_VALUE + 1);
+        Draft draft = new Draft(leased, "new");
+        files().save(draft);
+        assertThat(files().load().drafts()).containsExactly(draft);
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -151,6 +152,28 @@ class DifferenceSurveyTest {
                         Map.of(
                                 Loss.NAME, List.of("a//b", "../c"),
                                 Loss.ALSO_DIRECTORY, List.of("/app/d")));
+    }
+
+    @Test
+    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
+        KeyNode leased =
+                new KeyNode(
+                        "/a",
+                        Optional.of("v"),
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        1,
+                        1,
+                        7);
+        FileContents contents =
+                KeyNaming.of(V2.with(ApiVersion.V3))
+                        .contents(
+                                List.of(new Subtree(List.of(leased))),
+                                "/",
+                                FileContents.Naming.WHOLE);
+        assertThat(contents.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
     }
 
     @Test

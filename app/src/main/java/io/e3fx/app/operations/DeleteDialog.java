@@ -138,29 +138,21 @@ final class DeleteDialog extends RequestDialog {
     private void count() {
         sentence.setText(context.texts().get("delete.counting"));
         action().setDisable(true);
-        var _ =
-                context.background()
-                        .runInterruptibly(
-                                actions::revision,
-                                result -> {
-                                    switch (result) {
-                                        case Result.Done(OptionalLong current) -> {
-                                            revision = current;
-                                            context.background()
-                                                    .run(
-                                                            () ->
-                                                                    counted(
-                                                                            current.orElse(
-                                                                                    Long
-                                                                                            .MAX_VALUE)),
-                                                            this::showCount);
-                                        }
-                                        case Result.Failed(var problem) -> {
-                                            sentence.setText(uncounted(problem));
-                                            fit();
-                                        }
-                                    }
-                                });
+        var _ = context.background().runInterruptibly(actions::revision, this::countAt);
+    }
+
+    private void countAt(Result<OptionalLong> result) {
+        switch (result) {
+            case Result.Done(OptionalLong current) -> {
+                revision = current;
+                long maxRevision = current.orElse(Long.MAX_VALUE);
+                context.background().run(() -> counted(maxRevision), this::showCount);
+            }
+            case Result.Failed(var problem) -> {
+                sentence.setText(uncounted(problem));
+                fit();
+            }
+        }
     }
 
     private void showCount(Counted counted) {

@@ -115,6 +115,22 @@ abstract class V3LeaseScenarios {
         });
     }
 
+    @Test
+    void extendingALeasedKeyInTheDetailsAsksBeforeItDetachesTheKey() {
+        assertThat(curl().ask("lease/grant", "{\"ID\":\"7\",\"TTL\":\"600\"}")).contains("TTL");
+        putOn("7", "/session/one");
+        String range = "{\"key\":\"%s\"}".formatted(V3Curl.base64("/session/one"));
+        connect();
+        driver.reveal("/session/one");
+        driver.await("its lease", () -> driver.isUsable("#lease"));
+        driver.click("#ttl-more-60");
+        driver.await("the warning", () -> driver.showsPartly("is attached to lease"));
+        assertThat(ask("range", range)).contains("\"lease\":\"7\"");
+        driver.click("#dialog-action");
+        driver.await("another lease", () -> !ask("range", range).contains("\"lease\":\"7\""));
+        assertThat(ask("range", range)).contains("\"lease\"");
+    }
+
     /** There are {@code /session/900} and {@code /session/300}, which end after so many seconds. */
     final void extendAndKeepWhatEnds(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));

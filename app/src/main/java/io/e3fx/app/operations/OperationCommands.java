@@ -300,7 +300,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                             first -> {
                                 switch (first) {
                                     case Result.Done(var expiring) ->
-                                            askTime(paths, expiring.isPresent());
+                                            askTime(paths, expiring.isPossible());
                                     case Result.Failed(var problem) ->
                                             host.warn(context.sentences().apply(problem));
                                 }
@@ -325,23 +325,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         String first = paths.getFirst();
-        page.safeguard()
-                .beforeDetaching(
-                        paths,
-                        () ->
-                                run(
-                                        new TaskLabel(
-                                                Activity.TTL,
-                                                paths.size() == 1 ? first : first + ", \u2026"),
-                                        keys ->
-                                                new TtlRun(
-                                                        keys,
-                                                        paths,
-                                                        change,
-                                                        notice,
-                                                        LIMITS,
-                                                        context.clock()),
-                                        () -> {}));
+        TaskLabel label =
+                new TaskLabel(Activity.TTL, paths.size() == 1 ? first : first + ", \u2026");
+        Function<KeyAccess, Job> work =
+                keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
+        page.safeguard().beforeDetaching(paths, () -> run(label, work, () -> {}));
     }
 
     private void write() {

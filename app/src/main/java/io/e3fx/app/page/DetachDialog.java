@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
@@ -14,8 +15,8 @@ final class DetachDialog extends RequestDialog {
 
     private final Runnable change;
 
-    /** Names the first leased key among the {@code count} selected ones. */
-    DetachDialog(Window owner, KeyNode key, int count, Texts texts, Runnable change) {
+    /** Names a leased key of the selection if one is known. */
+    DetachDialog(Window owner, TtlRequests.Expiring leased, Texts texts, Runnable change) {
         super(
                 owner,
                 Icon.WARNING,
@@ -23,11 +24,17 @@ final class DetachDialog extends RequestDialog {
                 button(texts.get("detach.action"), ButtonBar.ButtonData.OK_DONE),
                 button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.change = change;
-        String warning =
-                texts.get("detach.sentence", KeyNames.text(key.key()), Lease.name(key.lease()));
-        content()
-                .getChildren()
-                .add(sentence(texts.join(warning, count > 1 ? texts.get("detach.others") : "")));
+        content().getChildren().add(sentence(warning(leased, texts)));
+    }
+
+    private static String warning(TtlRequests.Expiring leased, Texts texts) {
+        if (leased.first().isEmpty()) {
+            return texts.get("detach.any");
+        }
+        KeyNode key = leased.first().get();
+        return texts.join(
+                texts.get("detach.sentence", KeyNames.text(key.key()), Lease.name(key.lease())),
+                leased.hasUnread() ? texts.get("detach.others") : "");
     }
 
     @Override

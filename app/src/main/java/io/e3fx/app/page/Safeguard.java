@@ -8,9 +8,7 @@ import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.KeyNode;
 import java.util.List;
-import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
@@ -120,7 +118,7 @@ public final class Safeguard {
         }
     }
 
-    /** Runs a change of the TTL of these keys; if it detaches any of them from a lease, only after a confirmation. */
+    /** Runs a change of the TTL of these keys; if it may detach any of them from a lease, only after a confirmation. */
     public void beforeDetaching(List<String> paths, Runnable change) {
         if (cluster.session().leases().isEmpty()) {
             change.run();
@@ -131,17 +129,14 @@ public final class Safeguard {
                         () -> TtlRequests.firstExpiring(cluster.access(), paths),
                         result -> {
                             switch (result) {
-                                case Result.Done(Optional<KeyNode> leased) ->
-                                        leased.ifPresentOrElse(
-                                                key ->
-                                                        new DetachDialog(
-                                                                        host.window(),
-                                                                        key,
-                                                                        paths.size(),
-                                                                        context.texts(),
-                                                                        change)
-                                                                .show(),
-                                                change);
+                                case Result.Done(var leased) when leased.isPossible() ->
+                                        new DetachDialog(
+                                                        host.window(),
+                                                        leased,
+                                                        context.texts(),
+                                                        change)
+                                                .show();
+                                case Result.Done(_) -> change.run();
                                 case Result.Failed(var problem) ->
                                         host.warn(context.sentences().apply(problem));
                             }

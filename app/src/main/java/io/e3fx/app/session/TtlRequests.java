@@ -17,6 +17,9 @@ public final class TtlRequests {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
+    /** Each is a round trip while the user waits for a dialog, and a search can select 10,000 keys. */
+    static final int MAX_PROBED_PATHS = 50;
+
     private TtlRequests() {}
 
     /** Sets the time to live, and tells the watchers. */
@@ -49,18 +52,33 @@ public final class TtlRequests {
         return whole.compareTo(SHORTEST) < 0 ? SHORTEST : whole;
     }
 
-    /** Reads the paths until one has a TTL or a lease. Blocks. */
-    public static Result<Optional<KeyNode>> firstExpiring(KeyAccess keys, List<String> paths) {
-        for (String path : paths) {
-            ReadResult result = keys.read(path);
+    /**
+     * What is known about the TTLs and leases of a selection.
+     *
+     * @param first the first key found that has one
+     * @param hasUnread whether some paths were not read
+     */
+    public record Expiring(Optional<KeyNode> first, boolean hasUnread) {
+
+        /** False only if all of the selection is known to be permanent. */
+        public boolean isPossible() {
+            return first.isPresent() || hasUnread;
+        }
+    }
+
+    /** Reads the paths until one has a TTL or a lease, {@link #MAX_PROBED_PATHS} at most. Blocks. */
+    public static Result<Expiring> firstExpiring(KeyAccess keys, List<String> paths) {
+        int count = Math.min(paths.size(), MAX_PROBED_PATHS);
+        for (int i = 0; i < count; i++) {
+            ReadResult result = keys.read(paths.get(i));
             if (result instanceof ReadResult.Failed(Problem problem)) {
                 return new Result.Failed<>(problem);
             }
             if (result instanceof ReadResult.Found(KeyNode node, _) && node.expires()) {
-                return new Result.Done<>(Optional.of(node));
+                return new Result.Done<>(new Expiring(Optional.of(node), i + 1 < paths.size()));
             }
         }
-        return new Result.Done<>(Optional.empty());
+        return new Result.Done<>(new Expiring(Optional.empty(), count < paths.size()));
     }
 
     /**

@@ -1,0 +1,36 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.client.Ttl;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TtlRequestsTest {
+
+    private final FakeKeys keys = new FakeKeys();
+
+    @Test
+    void aLargeSelectionIsNotReadInFullBeforeADialogOpens() {
+        List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
+        paths.forEach(path -> keys.put(path, "v"));
+        assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
+        assertThat(keys.takeReads()).hasSize(TtlRequests.MAX_PROBED_PATHS);
+        assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible()).isFalse();
+    }
+
+    @Test
+    void theFirstExpiringKeyIsNamed() {
+        keys.put("/a", "v");
+        keys.create("/b", "v", new Ttl.Seconds(60));
+        assertThat(probe(List.of("/a", "/b")))
+                .isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
+        assertThat(probe(List.of("/b", "/a")))
+                .isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
+    }
+
+    private TtlRequests.Expiring probe(List<String> paths) {
+        return ((Result.Done<TtlRequests.Expiring>) TtlRequests.firstExpiring(keys, paths)).value();
+    }
+}

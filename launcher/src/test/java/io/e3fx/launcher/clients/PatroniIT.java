@@ -86,13 +86,17 @@ class PatroniIT {
     /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
     private void awaitIdle(Scene scene) throws Exception {
         Map<List<String>, Long> firstSeenNanos = new HashMap<>();
-        JsonObject all = JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
+        JsonObject all =
+                JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
         try (var v3 = new GatewayClient(scene.cluster().endpoints(), ClientOptions.defaults())) {
             took(
                     "idle",
                     ClusterFixture.PATIENCE,
                     () -> {
-                        List<String> values = v3.ask("kv/range", all).objects("kvs").stream().map(pair -> pair.text("value")).toList();
+                        List<String> values =
+                                v3.ask("kv/range", all).objects("kvs").stream()
+                                        .map(pair -> pair.text("value"))
+                                        .toList();
                         long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
                         return System.nanoTime() - since > IDLE.toNanos();
                     });

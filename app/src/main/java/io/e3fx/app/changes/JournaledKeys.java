@@ -84,6 +84,13 @@ public final class JournaledKeys implements KeyAccess {
         return new Together(keeper.nextNumber(), label);
     }
 
+    /** Whether the journal has this entry, and at least part of it can be undone. */
+    public boolean isUndoable(long number) {
+        return keeper.journal().entry(number).stream()
+                .flatMap(entry -> entry.items().stream())
+                .anyMatch(item -> item.change().refusal().isEmpty());
+    }
+
     JournalKeeper keeper() {
         return keeper;
     }
@@ -176,6 +183,11 @@ public final class JournaledKeys implements KeyAccess {
                 switch (result) {
                     case WriteResult.Done(Event event) when captured.isPresent() ->
                             removed(event, captured.get(), now);
+                    // An empty v3 directory does not exist, so there is nothing to restore.
+                    case WriteResult.Done(Event event)
+                            when write instanceof Write.DeleteDirectory
+                                    && event.prevNode().isEmpty() ->
+                            List.of();
                     case WriteResult.Done(Event event) -> List.of(Change.of(event, now));
                     case WriteResult.Unknown _ -> List.of(Change.unknown(write, now));
                     case WriteResult.Conflict _, WriteResult.NotDone _ -> List.of();

@@ -210,8 +210,15 @@ final class DeleteDialog extends RequestDialog {
         return switch (counted) {
             case Counted.Whole(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
+                // A directory that is too large to undo is also too large to delete key by key.
+                boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
-                        texts.get("delete.directory.sentence", keys, directories),
+                        texts.get(
+                                isAllOrNothing
+                                        ? "delete.directory.large"
+                                        : "delete.directory.sentence",
+                                keys,
+                                directories),
                         texts.get(isUndoable ? "delete.undoable" : "delete.final"));
             }
             case Counted.Many(int seen) ->

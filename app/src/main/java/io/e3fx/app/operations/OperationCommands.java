@@ -256,9 +256,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Says that something is done, and offers to take the entry of the journal with this number back. */
+    /** Says that something is done, and offers to undo the journal entry with this number if that is possible. */
     public void done(String sentence, long number) {
-        host.offer(sentence, text("changes.undo"), () -> undo.take(number, Direction.UNDO));
+        if (access.isUndoable(number)) {
+            host.offer(sentence, text("changes.undo"), () -> undo.take(number, Direction.UNDO));
+        } else {
+            host.toast(sentence);
+        }
     }
 
     private void rename() {

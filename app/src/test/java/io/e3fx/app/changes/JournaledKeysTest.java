@@ -235,6 +235,7 @@ class JournaledKeysTest {
         }
         keys.write(new Write.DeleteTree("/d"));
         assertThat(cluster.paths()).isEmpty();
+        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number())).isFalse();
         assertThat(undo().failures())
                 .containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.TOO_LARGE));
     }

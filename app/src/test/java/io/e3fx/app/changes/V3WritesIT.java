@@ -259,6 +259,22 @@ abstract class V3WritesIT {
     }
 
     @Test
+    void undoAndRedoOfADirectoryMoveAreComplete() {
+        curl.put("/a/one", "1");
+        curl.put("/a/sub/two", "2");
+        assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
+        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number())).isTrue();
+
+        assertThat(take(Direction.UNDO).failures()).isEmpty();
+        assertThat(curl.get("/a/sub/two")).isEqualTo("2");
+        assertThat(keys.read("/b")).isInstanceOf(ReadResult.Missing.class);
+
+        assertThat(take(Direction.REDO).failures()).isEmpty();
+        assertThat(curl.get("/b/sub/two")).isEqualTo("2");
+        assertThat(keys.read("/a")).isInstanceOf(ReadResult.Missing.class);
+    }
+
+    @Test
     void aPlanCountsTheKeysThatItWouldDetach() throws Exception {
         putLeased("/a/shared", "/b/shared", "/b/detached");
         curl.put("/a/detached", "v");

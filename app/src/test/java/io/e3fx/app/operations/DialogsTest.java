@@ -108,13 +108,30 @@ class DialogsTest {
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
     }
 
-    private static final class Nothing implements DeleteDialog.Actions {
+    @Test
+    void aGuardedDeleteOfALargeDirectorySaysThatItIsAllOrNothing(FxRobot robot) {
+        for (int number = 0; number <= 10_000; number++) {
+            keys.put("/d/" + number, "1");
+        }
+        KeyNode directory = keys.node("/d").orElseThrow();
+        var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
+        robot.interact(
+                () -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
+        assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
+                .contains("10,001 keys", "nothing in that directory is deleted");
+    }
+
+    private record Nothing(OptionalLong current) implements DeleteDialog.Actions {
+        Nothing() {
+            this(OptionalLong.empty());
+        }
+
         @Override
         public void deleted(KeyNode key) {}
 
         @Override
         public Result<OptionalLong> revision() {
-            return new Result.Done<>(OptionalLong.empty());
+            return new Result.Done<>(current);
         }
 
         @Override

@@ -72,7 +72,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
      * The rest of a fragmented response, which clients expect before anything else. Softly referenced, because it may keep an
      * old version of the store reachable for a client that does not read.
      */
-    private Optional<SoftReference<WatchFragments>> fragments = Optional.empty();
+    private Optional<SoftReference<WatchFragmenter>> fragments = Optional.empty();
 
     /** The revision at which the client asked for progress, until it has an answer. */
     private OptionalLong progressAsked = OptionalLong.empty();
@@ -204,7 +204,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     public Next<Message> next() {
         line.awake();
         if (fragments.isPresent()) {
-            WatchFragments rest = fragments.get().get();
+            WatchFragmenter rest = fragments.get().get();
             return rest == null
                     ? new Next.End<>(FRAGMENTS_DROPPED)
                     : new Next.Answer<>(nextFragment(rest));
@@ -276,14 +276,14 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private Message withEvents(Watcher watcher, WatchResponse.Builder answer, List<Event> events) {
         if (watcher.takesParts()) {
-            return nextFragment(new WatchFragments(answer.build(), events));
+            return nextFragment(new WatchFragmenter(answer.build(), events));
         }
         return events instanceof LazyList
                 ? new LazyMessage(answer.build(), WatchResponse.EVENTS_FIELD_NUMBER, events)
                 : answer.addAllEvents(events).build();
     }
 
-    private WatchResponse nextFragment(WatchFragments rest) {
+    private WatchResponse nextFragment(WatchFragmenter rest) {
         WatchResponse fragment = rest.next();
         fragments =
                 fragment.getFragment() ? Optional.of(new SoftReference<>(rest)) : Optional.empty();

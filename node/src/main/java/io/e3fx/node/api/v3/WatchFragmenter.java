@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Splits a watch response for a watcher that accepts fragments. Confined to one thread at a time. */
-final class WatchFragments {
+final class WatchFragmenter {
     /** A fragment ends before this size: the largest request and 512 KiB, as in etcd. */
     private static final int MAX_BYTES = 2 << 20;
 
@@ -16,7 +16,7 @@ final class WatchFragments {
     private @Nullable Event next;
 
     /** {@code base} has all fields but the events. */
-    WatchFragments(WatchResponse base, List<Event> events) {
+    WatchFragmenter(WatchResponse base, List<Event> events) {
         this.base = base;
         this.events = events.iterator();
         advance();

@@ -63,18 +63,18 @@ public final class ChangeTexts {
     /** Why something was left as it is. */
     public String trouble(TaskFailure failure) {
         return switch (failure) {
-            case TaskFailure.Changed(_, _, var now) ->
+            case TaskFailure.Changed(var _, var _, var now) ->
                     texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
-            case TaskFailure.InTheWay(_, KeyNode there) -> inTheWay(there, texts);
+            case TaskFailure.InTheWay(var _, KeyNode there) -> inTheWay(there, texts);
             case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
             case TaskFailure.RanOut _ -> texts.get("trouble.ranOut");
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
             case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
-            case TaskFailure.Impossible(_, UndoRefusal obstacle) ->
+            case TaskFailure.Impossible(var _, UndoRefusal obstacle) ->
                     texts.get("obstacle." + obstacle);
-            case TaskFailure.Failed(_, var problem) -> sentences.apply(problem);
+            case TaskFailure.Failed(var _, var problem) -> sentences.apply(problem);
             case TaskFailure.Unknown _ ->
                     sentences.apply(new io.e3fx.app.session.Problem.Unknown(""));
         };

@@ -56,7 +56,7 @@ public sealed interface TaskFailure {
     /** Whether the keys after it would fail too: the cluster does not answer, or is another one. */
     default boolean endsAll() {
         return switch (this) {
-            case Failed(_, Problem problem) -> !(problem instanceof Problem.Refused);
+            case Failed(var _, Problem problem) -> !(problem instanceof Problem.Refused);
             case Changed _,
                     Exists _,
                     InTheWay _,

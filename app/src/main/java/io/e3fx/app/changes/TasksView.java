@@ -179,7 +179,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
                     cancel.setDisable(isEnding);
                     picture.getChildren().setAll(new IconView(Icon.STARTING));
                 }
-                case Task.State.Finished(TaskReport report, _) -> {
+                case Task.State.Finished(TaskReport report, var _) -> {
                     state.setText(texts.report(report));
                     picture.getChildren()
                             .setAll(new IconView(report.isAllDone() ? Icon.CHECK : Icon.WARNING));

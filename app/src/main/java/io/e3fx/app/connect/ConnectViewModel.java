@@ -161,7 +161,7 @@ public final class ConnectViewModel implements AutoCloseable {
                 result.api().filter(api -> api == ApiVersion.V3).isPresent()
                         && step
                                 instanceof
-                                CheckResult.Step.Warned(_, ConnectionFinding.NeedsUser _);
+                                CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
         return step instanceof CheckResult.Step.Warned && !mayNotAsk;
     }
 

@@ -109,7 +109,7 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     /** Chooses all that can be done something about, or none. */
     public void chooseAll(boolean isChosen) {
-        if (state.get() instanceof State.Found(_, var rows)) {
+        if (state.get() instanceof State.Found(var _, var rows)) {
             rows.stream()
                     .filter(row -> row.difference().kind().isPossible())
                     .forEach(row -> row.chosen().set(isChosen));

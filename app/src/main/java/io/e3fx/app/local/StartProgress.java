@@ -87,7 +87,7 @@ public record StartProgress(List<Step> steps) {
                     become(new Subject.Leader(), State.DONE, member);
             case ClusterEvent.Stopped(var member) ->
                     become(new Subject.Member(member), State.WAITING, "");
-            case ClusterEvent.Died(var member, _, var lastLogLines) ->
+            case ClusterEvent.Died(var member, var _, var lastLogLines) ->
                     become(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
         };
     }

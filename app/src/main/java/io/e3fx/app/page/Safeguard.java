@@ -136,7 +136,7 @@ public final class Safeguard {
                                                         context.texts(),
                                                         change)
                                                 .show();
-                                case Result.Done(_) -> change.run();
+                                case Result.Done(var _) -> change.run();
                                 case Result.Failed(var problem) ->
                                         host.warn(context.sentences().apply(problem));
                             }

@@ -74,7 +74,7 @@ public final class TtlRequests {
             if (result instanceof ReadResult.Failed(Problem problem)) {
                 return new Result.Failed<>(problem);
             }
-            if (result instanceof ReadResult.Found(KeyNode node, _) && node.expires()) {
+            if (result instanceof ReadResult.Found(KeyNode node, var _) && node.expires()) {
                 return new Result.Done<>(new Expiring(Optional.of(node), i + 1 < paths.size()));
             }
         }

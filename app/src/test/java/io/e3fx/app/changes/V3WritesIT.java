@@ -196,7 +196,7 @@ abstract class V3WritesIT {
     @Test
     void aKeyHasATtlUntilItIsGone() {
         assertThat(keys.create("/a", "v", new Ttl.Seconds(2))).isInstanceOf(WriteResult.Done.class);
-        while (keys.read("/a") instanceof ReadResult.Found(KeyNode node, _)) {
+        while (keys.read("/a") instanceof ReadResult.Found(KeyNode node, var _)) {
             assertThat(node.ttl()).isPresent();
         }
     }

@@ -63,8 +63,8 @@ final class Checklist {
             case ClusterEvent.Stopped(var member) -> put(member, Step.FAILED, "stopped");
             case ClusterEvent.StillStarting(var member) ->
                     put(member, Step.UNDER_WAY, "does not serve yet, still waiting for it");
-            case ClusterEvent.Died(var member, _, _) -> put(member, Step.FAILED, "ended");
-            case ClusterEvent.Added(var member, _) -> put(member, Step.WAITING, "added");
+            case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "ended");
+            case ClusterEvent.Added(var member, var _) -> put(member, Step.WAITING, "added");
             case ClusterEvent.Wiped(var member) -> put(member, Step.WAITING, "wiped");
             case ClusterEvent.Removed(var member) -> items.remove(member);
             case ClusterEvent.Isolated _,
@@ -72,7 +72,7 @@ final class Checklist {
                     ClusterEvent.Healed _,
                     ClusterEvent.ChangeUnfinished _ ->
                     notes.add(EventWords.of(event));
-            case ClusterEvent.WaitingForSpace(var member, _) ->
+            case ClusterEvent.WaitingForSpace(var member, var _) ->
                     put(member, Step.FAILED, "waits for space on the disk");
         }
     }

@@ -124,7 +124,7 @@ final class PsCommand implements Callable<Integer> {
             case MemberState.Up _ -> "Up (no answer)";
             case MemberState.Paused _ -> "Paused";
             case MemberState.Stopped _ -> "Stopped";
-            case MemberState.Died(var exitCode, _) ->
+            case MemberState.Died(var exitCode, var _) ->
                     exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
         };
     }
@@ -153,7 +153,7 @@ final class PsCommand implements Callable<Integer> {
 
     /** Why it died, for the JSON. */
     static Optional<String> lastWords(MemberQueries.Told told) {
-        return told.seen().state() instanceof MemberState.Died(_, var lastWords)
+        return told.seen().state() instanceof MemberState.Died(var _, var lastWords)
                 ? lastWords
                 : Optional.empty();
     }
@@ -176,7 +176,7 @@ final class PsCommand implements Callable<Integer> {
             JsonOption.field(
                     out,
                     "exitCode",
-                    state instanceof MemberState.Died(var code, _) ? code : OptionalInt.empty());
+                    state instanceof MemberState.Died(var code, var _) ? code : OptionalInt.empty());
             JsonOption.field(
                     out,
                     "pid",

@@ -94,12 +94,12 @@ public final class BatchCodec {
         out.tag(tagOf(command));
         out.instant(command.acceptedAt());
         switch (command) {
-            case Command.OfKey(var change, _) -> KeyCommandCodec.write(out, change);
-            case Command.OfV3<?>(var request, var caller, _) -> {
+            case Command.OfKey(var change, var _) -> KeyCommandCodec.write(out, change);
+            case Command.OfV3<?>(var request, var caller, var _) -> {
                 V3AuthCodec.write(out, caller);
                 V3RequestCodec.write(out, request);
             }
-            case Command.OfV3Auth(var change, var caller, _) -> {
+            case Command.OfV3Auth(var change, var caller, var _) -> {
                 V3AuthCodec.write(out, caller);
                 V3AuthCodec.write(out, change);
             }
@@ -110,40 +110,40 @@ public final class BatchCodec {
                             var clientUrls,
                             var data,
                             long capacityBytes,
-                            _) -> {
+                            var _) -> {
                 out.number(member.value());
                 out.text(name);
                 out.urls(clientUrls);
                 out.number(data.value());
                 out.number(capacityBytes);
             }
-            case Command.AddMember(var member, var peerUrls, _) -> {
+            case Command.AddMember(var member, var peerUrls, var _) -> {
                 out.number(member.value());
                 out.urls(peerUrls);
             }
-            case Command.AddLearner(var member, var peerUrls, _) -> {
+            case Command.AddLearner(var member, var peerUrls, var _) -> {
                 out.number(member.value());
                 out.urls(peerUrls);
             }
-            case Command.MoveMember(var member, var peerUrls, _) -> {
+            case Command.MoveMember(var member, var peerUrls, var _) -> {
                 out.number(member.value());
                 out.urls(peerUrls);
             }
-            case Command.RemoveMember(var member, _) -> out.number(member.value());
-            case Command.PromoteMember(var member, _) -> out.number(member.value());
-            case Command.AdmitMember(var member, var data, _) -> {
+            case Command.RemoveMember(var member, var _) -> out.number(member.value());
+            case Command.PromoteMember(var member, var _) -> out.number(member.value());
+            case Command.AdmitMember(var member, var data, var _) -> {
                 out.number(member.value());
                 out.number(data.value());
             }
-            case Command.DecideClusterVersion(var version, _) -> out.text(version);
-            case Command.ChangeAuth(var change, _) -> V2AuthCodec.write(out, change);
-            case Command.RaiseFormat(var format, _) -> out.tag(format.number());
+            case Command.DecideClusterVersion(var version, var _) -> out.text(version);
+            case Command.ChangeAuth(var change, var _) -> V2AuthCodec.write(out, change);
+            case Command.RaiseFormat(var format, var _) -> out.tag(format.number());
         }
     }
 
     private static int tagOf(Command<?> command) {
         return switch (command) {
-            case Command.OfKey(var change, _) -> KeyCommandCodec.tagOf(change);
+            case Command.OfKey(var change, var _) -> KeyCommandCodec.tagOf(change);
             case Command.Expire _ -> EXPIRE;
             case Command.Barrier _ -> BARRIER;
             case Command.Publish _ -> PUBLISH;

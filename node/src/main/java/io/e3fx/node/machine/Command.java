@@ -29,10 +29,10 @@ public sealed interface Command<R> {
     /** About how many bytes it takes beyond some hundred. */
     default int bytes() {
         return switch (this) {
-            case OfKey(var change, _) -> change.bytes();
-            case OfV3<?>(var request, _, _) -> request.bytes();
-            case OfV3Auth(var change, _, _) -> change.bytes();
-            case ChangeAuth(var change, _) -> change.textLength();
+            case OfKey(var change, var _) -> change.bytes();
+            case OfV3<?>(var request, var _, var _) -> request.bytes();
+            case OfV3Auth(var change, var _, var _) -> change.bytes();
+            case ChangeAuth(var change, var _) -> change.textLength();
             case AddMember add -> bytes(add.peerUrls());
             case AddLearner add -> bytes(add.peerUrls());
             case MoveMember move -> bytes(move.peerUrls());

@@ -51,7 +51,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
      * @param besideBytes what users, roles and the other API take
      */
     KeyChange checked(V2Store before, long besideBytes, KeyChange change) {
-        return change instanceof KeyChange.Done(V2Store after, _)
+        return change instanceof KeyChange.Done(V2Store after, var _)
                         && isTooMuch(before.bytes(), after.bytes(), besideBytes)
                 ? new KeyChange.Refused(
                         new StoreError(

@@ -170,13 +170,13 @@ public record State(
     private Transition<?> transition(Command<?> command) {
         Instant now = command.acceptedAt();
         return switch (command) {
-            case Command.OfKey(var change, _) ->
+            case Command.OfKey(var change, var _) ->
                     key(change.action(), v2.store().apply(change, now));
-            case Command.OfV3<?>(var request, var caller, _) -> {
+            case Command.OfV3<?>(var request, var caller, var _) -> {
                 V3Store.Transition<?> done = apply(request, caller);
                 yield new Transition<>(with(done.next(), v3Auth), done.outcome(), List.of());
             }
-            case Command.OfV3Auth(var change, var caller, _) -> {
+            case Command.OfV3Auth(var change, var caller, var _) -> {
                 AuthStore.Transition done = v3Auth.apply(change, caller);
                 V3Outcome<V3Response.Done> outcome =
                         done.refusal()
@@ -193,26 +193,26 @@ public record State(
                         with(expired.next(), next), new Command.Noted(), expired.applied());
             }
             case Command.Barrier _ -> new Transition<>(this, new Command.Noted(), List.of());
-            case Command.Publish(var member, var name, var clientUrls, var data, long room, _) ->
+            case Command.Publish(var member, var name, var clientUrls, var data, long room, var _) ->
                     members(membership.publish(member, name, clientUrls, data, room), Action.SET);
-            case Command.AddMember(var member, var peerUrls, _) ->
+            case Command.AddMember(var member, var peerUrls, var _) ->
                     members(membership.add(member, peerUrls), Action.CREATE);
-            case Command.AddLearner(var member, var peerUrls, _) ->
+            case Command.AddLearner(var member, var peerUrls, var _) ->
                     members(membership.addLearner(member, peerUrls), Action.CREATE);
-            case Command.PromoteMember(var member, _) ->
+            case Command.PromoteMember(var member, var _) ->
                     members(membership.promote(member), Action.UPDATE);
-            case Command.MoveMember(var member, var peerUrls, _) ->
+            case Command.MoveMember(var member, var peerUrls, var _) ->
                     members(membership.move(member, peerUrls), Action.UPDATE);
-            case Command.RemoveMember(var member, _) ->
+            case Command.RemoveMember(var member, var _) ->
                     // etcd deletes it in one place and notes it in another.
                     members(membership.remove(member), Action.DELETE, Action.CREATE);
-            case Command.AdmitMember(var member, var data, _) ->
+            case Command.AdmitMember(var member, var data, var _) ->
                     members(membership.admit(member, data));
-            case Command.ChangeAuth(var change, _) -> auth(change);
+            case Command.ChangeAuth(var change, var _) -> auth(change);
             case Command.DecideClusterVersion _ when clusterVersion.isPresent() ->
                     new Transition<>(this, new Command.Noted(), List.of());
-            case Command.DecideClusterVersion(var version, _) -> decided(version);
-            case Command.RaiseFormat(var wanted, _) ->
+            case Command.DecideClusterVersion(var version, var _) -> decided(version);
+            case Command.RaiseFormat(var wanted, var _) ->
                     new Transition<>(
                             new State(
                                     format.orLater(wanted),

@@ -30,7 +30,7 @@ public interface StateListener {
             for (int i = 0; i < outcomes.size(); i++) {
                 if (commands.get(i)
                                 instanceof
-                                Command.OfV3Auth(V3AuthChange.Login login, _, var acceptedAt)
+                                Command.OfV3Auth(V3AuthChange.Login login, var _, var acceptedAt)
                         && outcomes.get(i) instanceof V3Outcome.Answered<?>) {
                     logins.add(new Login(login, acceptedAt));
                 }

@@ -77,7 +77,7 @@ final class V2StoreCodec {
 
     private static void writeHead(Encoder out, TreeNode node) throws IOException {
         switch (node) {
-            case File(Bytes value, _, _, _) -> {
+            case File(Bytes value, var _, var _, var _) -> {
                 out.tag(FILE);
                 out.bytes(value);
             }

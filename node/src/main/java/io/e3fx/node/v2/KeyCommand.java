@@ -41,13 +41,13 @@ public sealed interface KeyCommand {
     /** About how many bytes it takes. */
     default int bytes() {
         return switch (this) {
-            case Set(var key, var content, _) -> key.textLength() + content.valueBytes();
-            case Create(var key, var content, _) -> key.textLength() + content.valueBytes();
-            case CreateInOrder(var key, var content, _) -> key.textLength() + content.valueBytes();
-            case Update(var key, var content, _) -> key.textLength() + content.valueBytes();
-            case CompareAndSwap(var key, var condition, var content, _) ->
+            case Set(var key, var content, var _) -> key.textLength() + content.valueBytes();
+            case Create(var key, var content, var _) -> key.textLength() + content.valueBytes();
+            case CreateInOrder(var key, var content, var _) -> key.textLength() + content.valueBytes();
+            case Update(var key, var content, var _) -> key.textLength() + content.valueBytes();
+            case CompareAndSwap(var key, var condition, var content, var _) ->
                     key.textLength() + condition.valueBytes() + content.valueBytes();
-            case Delete(var key, _) -> key.textLength();
+            case Delete(var key, var _) -> key.textLength();
             case CompareAndDelete(var key, var condition) ->
                     key.textLength() + condition.valueBytes();
         };

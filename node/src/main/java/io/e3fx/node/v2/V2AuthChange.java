@@ -8,8 +8,8 @@ public sealed interface V2AuthChange {
     /** How many characters its names and patterns have. */
     default int textLength() {
         return switch (this) {
-            case PutUser(var name, _, var roles) -> name.length() + roles.textLength();
-            case UpdateUser(var name, _, var grant, var revoke) ->
+            case PutUser(var name, var _, var roles) -> name.length() + roles.textLength();
+            case UpdateUser(var name, var _, var grant, var revoke) ->
                     name.length() + TextList.textLength(grant) + TextList.textLength(revoke);
             case DeleteUser(var name) -> name.length();
             case CreateRole(var name, var permissions) -> name.length() + permissions.textLength();

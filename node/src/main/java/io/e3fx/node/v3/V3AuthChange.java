@@ -55,9 +55,9 @@ public sealed interface V3AuthChange {
     default int bytes() {
         return switch (this) {
             case Enable _, Disable _ -> 0;
-            case AddUser(var name, _) -> name.length();
+            case AddUser(var name, var _) -> name.length();
             case DeleteUser(var name) -> name.length();
-            case ChangePassword(var user, _) -> user.length();
+            case ChangePassword(var user, var _) -> user.length();
             case GrantRole(var user, var role) -> user.length() + role.length();
             case RevokeRole(var user, var role) -> user.length() + role.length();
             case AddRole(var name) -> name.length();
@@ -65,7 +65,7 @@ public sealed interface V3AuthChange {
             case GrantPermission(var role, var permission) ->
                     role.length() + permission.keys().bytes();
             case RevokePermission(var role, var keys) -> role.length() + keys.bytes();
-            case Login(var user, _, _) -> user.length();
+            case Login(var user, var _, var _) -> user.length();
         };
     }
 }

@@ -32,7 +32,7 @@ final class V3AuthRules {
                                     role.permissions().containsKey(keys)
                                             ? done(auth.with(role.without(keys)))
                                             : refused(auth, V3Refusal.PERMISSION_NOT_GRANTED));
-            case V3AuthChange.Login(var name, var password, _) -> login(auth, name, password);
+            case V3AuthChange.Login(var name, var password, var _) -> login(auth, name, password);
         };
     }
 

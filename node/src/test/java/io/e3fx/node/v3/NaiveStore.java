@@ -77,7 +77,7 @@ final class NaiveStore {
             case V3Request.Compact(long to) when to <= compacted -> V3Refusal.COMPACTED;
             case V3Request.Compact(long to) when to > revision() -> V3Refusal.FUTURE_REVISION;
             case V3Request.Compact _ -> null;
-            case V3Request.LeaseGrant(long id, _) when leases.containsKey(id) ->
+            case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) ->
                     V3Refusal.LEASE_EXISTS;
             case V3Request.LeaseGrant _ -> null;
             case V3Request.LeaseRevoke(long id) ->

@@ -88,7 +88,7 @@ final class MembershipRequests implements MembershipChanges {
     private CompletableFuture<Optional<Membership.Problem>> checked(
             Command.OfMembers change, long deadline) {
         Membership membership = consensus.applied().state().membership();
-        if (change instanceof Command.PromoteMember(var promoted, _)
+        if (change instanceof Command.PromoteMember(var promoted, var _)
                 && membership
                         .member(promoted)
                         .filter(member -> !member.isLearner() || !isThere(promoted))

@@ -35,7 +35,6 @@
     <atlantafx.version>2.1.0</atlantafx.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <jackson.version>3.2.4</jackson.version>
     <javakeyring.version>1.0.4</javakeyring.version>
     <javadiffutils.version>4.18</javadiffutils.version>
@@ -46,6 +45,7 @@
     <jsvg.version>2.0.0</jsvg.version>
     <junit.version>5.14.1</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -399,13 +399,7 @@
             <configuration>
               <java>
                 <includes><include>src/**/*.java</include></includes>
-                <googleJavaFormat>
-                  <version>${googlejavaformat.version}</version>
-                  <style>AOSP</style>
-                  <reflowLongStrings>false</reflowLongStrings>
-                  <formatJavadoc>false</formatJavadoc>
-                </googleJavaFormat>
-                <removeUnusedImports/>
+                <palantirJavaFormat><version>${palantir-java-format.version}</version></palantirJavaFormat>
               </java>
             </configuration>
             <executions>

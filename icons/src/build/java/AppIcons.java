@@ -27,11 +27,9 @@ final class AppIcons {
     private static final List<Integer> SIZES = List.of(16, 24, 32, 48, 64, 128, 256, 512, 1024);
     private static final int LARGEST_IN_JAR = 512;
     private static final int LARGEST_IN_ICO = 256;
-    private static final Map<String, Integer> ICNS_TYPES =
-            new TreeMap<>(
-                    Map.of(
-                            "icp4", 16, "icp5", 32, "icp6", 64, "ic07", 128, "ic08", 256, "ic09",
-                            512, "ic10", 1024, "ic11", 32, "ic12", 64, "ic13", 256));
+    private static final Map<String, Integer> ICNS_TYPES = new TreeMap<>(Map.of(
+            "icp4", 16, "icp5", 32, "icp6", 64, "ic07", 128, "ic08", 256, "ic09", 512, "ic10", 1024, "ic11", 32, "ic12",
+            64, "ic13", 256));
 
     private AppIcons() {}
 
@@ -40,16 +38,12 @@ final class AppIcons {
         Path resources = Files.createDirectories(Path.of(arguments[1]));
         Path packaging = Files.createDirectories(Path.of(arguments[2]));
         SVGDocument drawing =
-                Objects.requireNonNull(
-                        new SVGLoader().load(source.toUri().toURL()), source.toString());
+                Objects.requireNonNull(new SVGLoader().load(source.toUri().toURL()), source.toString());
         Map<Integer, byte[]> pictures = new TreeMap<>();
         for (int size : SIZES) {
             byte[] png = render(drawing, size);
             pictures.put(size, png);
-            Files.write(
-                    (size <= LARGEST_IN_JAR ? resources : packaging)
-                            .resolve("e3fx-" + size + ".png"),
-                    png);
+            Files.write((size <= LARGEST_IN_JAR ? resources : packaging).resolve("e3fx-" + size + ".png"), png);
         }
         Files.write(packaging.resolve("e3fx.png"), pictures.get(LARGEST_IN_JAR));
         Files.write(packaging.resolve("e3fx.ico"), ico(pictures));
@@ -59,10 +53,8 @@ final class AppIcons {
     private static byte[] render(SVGDocument drawing, int size) throws IOException {
         BufferedImage image = new BufferedImage(size, size, BufferedImage.TYPE_INT_ARGB);
         Graphics2D graphics = image.createGraphics();
-        graphics.setRenderingHint(
-                RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
-        graphics.setRenderingHint(
-                RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
+        graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+        graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
         drawing.render(null, graphics, new ViewBox(size, size));
         graphics.dispose();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -71,9 +63,11 @@ final class AppIcons {
     }
 
     private static byte[] ico(Map<Integer, byte[]> pictures) {
-        List<Integer> sizes = SIZES.stream().filter(size -> size <= LARGEST_IN_ICO).toList();
+        List<Integer> sizes =
+                SIZES.stream().filter(size -> size <= LARGEST_IN_ICO).toList();
         int offset = 6 + 16 * sizes.size();
-        int total = offset + sizes.stream().mapToInt(size -> pictures.get(size).length).sum();
+        int total = offset
+                + sizes.stream().mapToInt(size -> pictures.get(size).length).sum();
         ByteBuffer file = ByteBuffer.allocate(total).order(ByteOrder.LITTLE_ENDIAN);
         file.putShort((short) 0).putShort((short) 1).putShort((short) sizes.size());
         for (int size : sizes) {

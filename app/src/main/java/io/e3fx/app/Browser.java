@@ -22,8 +22,7 @@ public final class Browser extends Application {
 
     private final Optional<Path> home =
             Optional.ofNullable(System.getProperty(HOME_PROPERTY)).map(Path::of);
-    private SettingsFile.Loaded loaded =
-            new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
+    private SettingsFile.Loaded loaded = new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
 
     /** Made by the toolkit. */
     public Browser() {}

@@ -54,8 +54,7 @@ public final class Rehearsal extends Application {
     @Override
     public void init() throws ClusterException, InterruptedException {
         LocalClusterControl.found(
-                new ClusterHome(home()).folder(ClusterHome.DEFAULT_CLUSTER),
-                ClusterSpec.of(MEMBERS, BASE_PORT));
+                new ClusterHome(home()).folder(ClusterHome.DEFAULT_CLUSTER), ClusterSpec.of(MEMBERS, BASE_PORT));
     }
 
     @Override
@@ -88,9 +87,7 @@ public final class Rehearsal extends Application {
         when(
                 page -> page.keys().treeProperty().get().entry("/config").isPresent(),
                 page -> page.keys().reveal(KEY));
-        when(
-                page -> page.editor().stateProperty().get().shown().isPresent(),
-                page -> page.run(SearchTool.OPEN));
+        when(page -> page.editor().stateProperty().get().shown().isPresent(), page -> page.run(SearchTool.OPEN));
         then(page -> page.run(EventsTool.OPEN));
     }
 

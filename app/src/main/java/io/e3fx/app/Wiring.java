@@ -41,29 +41,24 @@ public final class Wiring {
         Texts texts = Texts.load();
         ValueChoices choices = new ValueChoices();
         choices.wrapsProperty().set(settings.wrapping() == Settings.Wrapping.ON);
-        PageContext context =
-                new PageContext(
-                        background,
-                        texts,
-                        new ProblemTexts(texts::get),
-                        InstantSource.system(),
-                        new Drafts(
-                                home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
-                        choices);
+        PageContext context = new PageContext(
+                background,
+                texts,
+                new ProblemTexts(texts::get),
+                InstantSource.system(),
+                new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
+                choices);
         theme = new Theme(settings.preferences().appearance());
         theme.zoomPercentProperty().set(settings.preferences().zoomPercent());
         ClusterTexts clusterTexts = new ClusterTexts(texts);
-        clusters =
-                new LocalClusters(
-                        home.map(ClusterHome::new).orElseGet(ClusterHome::ofUser),
-                        folder -> new LocalClusterControl(folder, clusterTexts),
-                        clusterTexts,
-                        background);
-        SettingsStore memory =
-                new SettingsStore(settingsFile(home), settings, background, System.err::println);
+        clusters = new LocalClusters(
+                home.map(ClusterHome::new).orElseGet(ClusterHome::ofUser),
+                folder -> new LocalClusterControl(folder, clusterTexts),
+                clusterTexts,
+                background);
+        SettingsStore memory = new SettingsStore(settingsFile(home), settings, background, System.err::println);
         choices.wrapsProperty()
-                .subscribe(wraps ->
-                        memory.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
+                .subscribe(wraps -> memory.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
         window = new MainWindow(stage, clusters, theme, memory, context);
     }
 
@@ -99,19 +94,15 @@ public final class Wiring {
         window.close();
         clusters.close();
         theme.close();
-        Thread.ofPlatform()
-                .name("closing")
-                .start(() -> {
-                    clusters.giveUp();
-                    executor.close();
-                    closed.run();
-                });
+        Thread.ofPlatform().name("closing").start(() -> {
+            clusters.giveUp();
+            executor.close();
+            closed.run();
+        });
     }
 
     private static Path userSettings() {
         return SettingsFile.userFolder(
-                System.getenv(),
-                System.getProperty("os.name"),
-                Path.of(System.getProperty("user.home")));
+                System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
     }
 }

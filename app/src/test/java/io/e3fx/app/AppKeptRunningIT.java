@@ -37,7 +37,8 @@ class AppKeptRunningIT {
 
     private static final Duration START = Duration.ofSeconds(60);
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
 
     private static KnownCluster known;
     private Wiring wiring;
@@ -46,22 +47,18 @@ class AppKeptRunningIT {
     @BeforeAll
     static void leaveMembersRunning() {
         known = new ClusterHome(home).cluster(ClusterHome.DEFAULT_CLUSTER);
-        try (LocalClusterControl earlier =
-                new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
+        try (LocalClusterControl earlier = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
             assertThat(earlier.start(3, _ -> {}, _ -> {}))
                     .isInstanceOfSatisfying(
                             ClusterControl.Outcome.Ready.class,
-                            ready ->
-                                    assertThat(ready.origin())
-                                            .isEqualTo(ClusterControl.Origin.STARTED));
+                            ready -> assertThat(ready.origin()).isEqualTo(ClusterControl.Origin.STARTED));
             assertThat(earlier.stay(ClusterControl.Staying.KEPT_RUNNING)).isEmpty();
         }
     }
 
     @AfterAll
     static void end() {
-        try (LocalClusterControl last =
-                new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
+        try (LocalClusterControl last = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
             last.adopt(_ -> {});
             last.stopAll();
         }
@@ -109,12 +106,12 @@ class AppKeptRunningIT {
 
     private static CheckMenuItem keep(FxRobot robot) {
         MenuBar bar = robot.lookup((MenuBar each) -> true).query();
-        List<MenuItem> items =
-                bar.getMenus().stream().flatMap(menu -> menu.getItems().stream()).toList();
-        return (CheckMenuItem)
-                items.stream()
-                        .filter(item -> "menu-keep-running".equals(item.getId()))
-                        .findFirst()
-                        .orElseThrow();
+        List<MenuItem> items = bar.getMenus().stream()
+                .flatMap(menu -> menu.getItems().stream())
+                .toList();
+        return (CheckMenuItem) items.stream()
+                .filter(item -> "menu-keep-running".equals(item.getId()))
+                .findFirst()
+                .orElseThrow();
     }
 }

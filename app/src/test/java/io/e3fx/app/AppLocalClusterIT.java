@@ -44,7 +44,8 @@ class AppLocalClusterIT {
 
     private static final Duration START = Duration.ofSeconds(60);
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Path folder;
     private Wiring wiring;
@@ -74,14 +75,11 @@ class AppLocalClusterIT {
         driver.await(
                 "three members, one leader",
                 START,
-                () ->
-                        driver.count(".member-card") == 3
-                                && driver.count(".member-card.leader") == 1);
+                () -> driver.count(".member-card") == 3 && driver.count(".member-card.leader") == 1);
         driver.await("live", () -> driver.shows("Live"));
-        List<String> endpoints =
-                driver.workspace().members().clusterProperty().get().members().stream()
-                        .map(member -> member.clientUrl().orElseThrow().toString())
-                        .toList();
+        List<String> endpoints = driver.workspace().members().clusterProperty().get().members().stream()
+                .map(member -> member.clientUrl().orElseThrow().toString())
+                .toList();
 
         driver.put(endpoints.get(1) + "/v2/keys/config/greeting", "hello");
         driver.await("the tree shows the new directory", () -> driver.shows("config"));
@@ -95,9 +93,7 @@ class AppLocalClusterIT {
         for (String endpoint : endpoints) {
             driver.await(
                     "seen at " + endpoint,
-                    () ->
-                            driver.get(endpoint + "/v2/keys/config/greeting")
-                                    .contains("\"value\":\"good evening\""));
+                    () -> driver.get(endpoint + "/v2/keys/config/greeting").contains("\"value\":\"good evening\""));
         }
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting"))
                 .contains("\"createdIndex\"");
@@ -107,13 +103,10 @@ class AppLocalClusterIT {
         try (Session session = knowingOnly(endpoints.get(1), told, seen)) {
             session.start();
             driver.await("live", () -> told.stream().anyMatch(WatchUpdate.Live.class::isInstance));
-            driver.await(
-                    "it has asked all",
-                    () -> seen.stream().anyMatch(view -> view.upCount() == endpoints.size()));
+            driver.await("it has asked all", () -> seen.stream().anyMatch(view -> view.upCount() == endpoints.size()));
             driver.click("#kill-etcd2");
             driver.await("etcd2 is down", () -> driver.count(".member-card.down") == 1);
-            assertThat(session.keys().create("/config/after", "1", Ttl.NONE))
-                    .isInstanceOf(WriteResult.Done.class);
+            assertThat(session.keys().create("/config/after", "1", Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
             driver.await(
                     "its watch goes on elsewhere",
                     START,
@@ -123,13 +116,10 @@ class AppLocalClusterIT {
         driver.await(
                 "etcd2 is back",
                 START,
-                () ->
-                        driver.count(".member-card.down") == 0
-                                && driver.count(".member-card.starting") == 0);
+                () -> driver.count(".member-card.down") == 0 && driver.count(".member-card.starting") == 0);
 
         driver.click("#stop-all");
-        driver.await(
-                "it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
         driver.robot().clickOn("Start it again");
         driver.await(
                 "it is back with its data",
@@ -145,14 +135,9 @@ class AppLocalClusterIT {
     }
 
     /** A connection that was told of one member; it learns of the others by itself. */
-    private static Session knowingOnly(
-            String url, BlockingQueue<WatchUpdate> told, BlockingQueue<ClusterView> seen) {
+    private static Session knowingOnly(String url, BlockingQueue<WatchUpdate> told, BlockingQueue<ClusterView> seen) {
         return new Session(
-                ClusterAccess.of(List.of(Endpoint.parse(url))),
-                told::add,
-                seen::add,
-                _ -> {},
-                InstantSource.system());
+                ClusterAccess.of(List.of(Endpoint.parse(url))), told::add, seen::add, _ -> {}, InstantSource.system());
     }
 
     private static boolean tellsOfAfter(WatchUpdate update) {
@@ -161,8 +146,7 @@ class AppLocalClusterIT {
     }
 
     @Test
-    void aMemberThatCannotStartIsShownWithItsReasonWhileTheOthersServeAndIsWipedFromHere()
-            throws Exception {
+    void aMemberThatCannotStartIsShownWithItsReasonWhileTheOthersServeAndIsWipedFromHere() throws Exception {
         Path data = new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER);
         try (LocalCluster before = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             before.start();
@@ -178,22 +162,17 @@ class AppLocalClusterIT {
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(
                 "its reason and its log",
-                () ->
-                        driver.showsPartly("etcd2 ended by itself: ")
-                                && driver.showsPartly(data.resolve("etcd2.log").toString()));
+                () -> driver.showsPartly("etcd2 ended by itself: ")
+                        && driver.showsPartly(data.resolve("etcd2.log").toString()));
 
         driver.click("#wipe-etcd2");
         driver.click("#dialog-action");
 
-        driver.await(
-                "all serve",
-                START,
-                () -> driver.count(".member-card.follower") == 2 && !driver.shows("Failed"));
+        driver.await("all serve", START, () -> driver.count(".member-card.follower") == 2 && !driver.shows("Failed"));
     }
 
     @Test
-    void aClusterThatSomebodyElseRunsAndStopsIsSaidToBeStoppedAndStartsAgainFromHere()
-            throws Exception {
+    void aClusterThatSomebodyElseRunsAndStopsIsSaidToBeStoppedAndStartsAgainFromHere() throws Exception {
         Path data = new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER);
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();
@@ -202,12 +181,8 @@ class AppLocalClusterIT {
             driver.click("#attach-local");
             driver.await("live", START, () -> driver.shows("Live"));
         }
-        driver.await(
-                "it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
         driver.robot().clickOn("Start it again");
-        driver.await(
-                "it is back",
-                START,
-                () -> driver.shows("Live") && driver.count(".member-card.leader") == 1);
+        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-card.leader") == 1);
     }
 }

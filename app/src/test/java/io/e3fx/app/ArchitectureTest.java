@@ -19,8 +19,7 @@ import javafx.application.Platform;
 class ArchitectureTest {
 
     /** What each package uses of the others; the root and the shell use all. */
-    private static final String USES =
-            """
+    private static final String USES = """
             fx:
             formats:
             text: fx
@@ -46,33 +45,29 @@ class ArchitectureTest {
             exchange: changes compare formats fx keys operations page session
             """;
 
-    @ArchTest static final ArchRule packagesUseOnlyWhatTheTableAllows = table();
+    @ArchTest
+    static final ArchRule packagesUseOnlyWhatTheTableAllows = table();
 
     private static ArchRule table() {
-        LayeredArchitecture rule =
-                layeredArchitecture()
-                        .consideringOnlyDependenciesInLayers()
-                        .layer("root")
-                        .definedBy("io.e3fx.app")
-                        .layer("shell")
-                        .definedBy("io.e3fx.app.shell")
-                        .whereLayer("root")
-                        .mayNotBeAccessedByAnyLayer()
-                        .whereLayer("shell")
-                        .mayOnlyBeAccessedByLayers("root");
+        LayeredArchitecture rule = layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .layer("root")
+                .definedBy("io.e3fx.app")
+                .layer("shell")
+                .definedBy("io.e3fx.app.shell")
+                .whereLayer("root")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("shell")
+                .mayOnlyBeAccessedByLayers("root");
         for (String line : USES.lines().toList()) {
             String name = line.substring(0, line.indexOf(':'));
             rule = rule.layer(name).definedBy("io.e3fx.app." + name);
         }
         for (String line : USES.lines().toList()) {
             int colon = line.indexOf(':');
-            LayeredArchitecture.LayerDependencySpecification layer =
-                    rule.whereLayer(line.substring(0, colon));
+            LayeredArchitecture.LayerDependencySpecification layer = rule.whereLayer(line.substring(0, colon));
             String used = line.substring(colon + 1).strip();
-            rule =
-                    used.isEmpty()
-                            ? layer.mayNotAccessAnyLayer()
-                            : layer.mayOnlyAccessLayers(used.split(" "));
+            rule = used.isEmpty() ? layer.mayNotAccessAnyLayer() : layer.mayOnlyAccessLayers(used.split(" "));
         }
         return rule;
     }
@@ -82,84 +77,72 @@ class ArchitectureTest {
             slices().matching("io.e3fx.app.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule onlyTheSessionKnowsWhichApiIsSpoken =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("..session..")
-                    .should()
-                    .dependOnClassesThat()
-                    .belongToAnyOf(V2Client.class, V3Client.class);
+    static final ArchRule onlyTheSessionKnowsWhichApiIsSpoken = noClasses()
+            .that()
+            .resideOutsideOfPackage("..session..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(V2Client.class, V3Client.class);
 
     @ArchTest
-    static final ArchRule sessionKnowsNothingOfJavaFx =
-            noClasses()
-                    .that()
-                    .resideInAPackage("..session..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("javafx..");
+    static final ArchRule sessionKnowsNothingOfJavaFx = noClasses()
+            .that()
+            .resideInAPackage("..session..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("javafx..");
 
     @ArchTest
-    static final ArchRule formatsArePure =
-            noClasses()
-                    .that()
-                    .resideInAPackage("..formats..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("javafx..");
+    static final ArchRule formatsArePure = noClasses()
+            .that()
+            .resideInAPackage("..formats..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("javafx..");
 
     @ArchTest
-    static final ArchRule viewModelsKnowNothingOfTheScene =
-            noClasses()
-                    .that()
-                    .haveSimpleNameEndingWith("ViewModel")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("javafx.scene..");
+    static final ArchRule viewModelsKnowNothingOfTheScene = noClasses()
+            .that()
+            .haveSimpleNameEndingWith("ViewModel")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("javafx.scene..");
 
     @ArchTest
-    static final ArchRule pureCoresKnowNothingOfJavaFx =
-            noClasses()
-                    .that()
-                    .haveNameMatching(
-                            ".*\\.(KeyTree|Rows|Row|EditState|EditTransitions|Lines|Merge|Difference|Change|Entry|Journal|Restoring|StartProgress|Settings|EventRing|SeenEvent|AccountForm|Chosen|NewCluster|LogEnd|MemberCommand)(\\$.*)?")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("javafx..");
+    static final ArchRule pureCoresKnowNothingOfJavaFx = noClasses()
+            .that()
+            .haveNameMatching(
+                    ".*\\.(KeyTree|Rows|Row|EditState|EditTransitions|Lines|Merge|Difference|Change|Entry|Journal|Restoring|StartProgress|Settings|EventRing|SeenEvent|AccountForm|Chosen|NewCluster|LogEnd|MemberCommand)(\\$.*)?")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("javafx..");
 
     @ArchTest
-    static final ArchRule onlyTheSessionTalksToTheCluster =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("..session..")
-                    .should()
-                    .dependOnClassesThat()
-                    .areAssignableTo(V2Client.class);
+    static final ArchRule onlyTheSessionTalksToTheCluster = noClasses()
+            .that()
+            .resideOutsideOfPackage("..session..")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(V2Client.class);
 
     @ArchTest
     static final ArchRule whoWritesKeysDoesItThroughTheJournal =
-            noClasses()
-                    .that()
-                    .doNotHaveSimpleName("ClusterViewModel")
-                    .should()
-                    .callMethod(Session.class, "keys");
+            noClasses().that().doNotHaveSimpleName("ClusterViewModel").should().callMethod(Session.class, "keys");
 
     @ArchTest
-    static final ArchRule onlyLocalStartsProcesses =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("..local..")
-                    .should()
-                    .dependOnClassesThat()
-                    .areAssignableTo(LocalCluster.class);
+    static final ArchRule onlyLocalStartsProcesses = noClasses()
+            .that()
+            .resideOutsideOfPackage("..local..")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(LocalCluster.class);
 
     @ArchTest
-    static final ArchRule onlyFxHandsWorkToTheFxThread =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("..fx..")
-                    .should()
-                    .callMethod(Platform.class, "runLater", Runnable.class);
+    static final ArchRule onlyFxHandsWorkToTheFxThread = noClasses()
+            .that()
+            .resideOutsideOfPackage("..fx..")
+            .should()
+            .callMethod(Platform.class, "runLater", Runnable.class);
 
     @ArchTest
     static final ArchRule looksAreMadeByStyleSheetsAlone =

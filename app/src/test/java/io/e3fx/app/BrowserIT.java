@@ -18,7 +18,8 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class BrowserIT {
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     @Test
     void settingsThatWereCutInHalfAreSurvivedWithANotice(FxRobot robot) throws Exception {
@@ -33,12 +34,11 @@ class BrowserIT {
             WaitForAsyncUtils.waitFor(
                     10,
                     java.util.concurrent.TimeUnit.SECONDS,
-                    () ->
-                            robot.lookup((javafx.scene.text.Text text) ->
-                                            text.getText().contains(notice)
-                                                    && text.getText().contains(".damaged"))
-                                    .tryQuery()
-                                    .isPresent());
+                    () -> robot.lookup((javafx.scene.text.Text text) ->
+                                    text.getText().contains(notice)
+                                            && text.getText().contains(".damaged"))
+                            .tryQuery()
+                            .isPresent());
             assertThat(home.resolve("settings.json.damaged")).exists();
         } finally {
             System.clearProperty(Browser.HOME_PROPERTY);

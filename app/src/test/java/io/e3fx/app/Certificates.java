@@ -48,20 +48,17 @@ record Certificates(Path folder) {
     }
 
     private void make(String name, List<String> more) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes"));
+        List<String> command = new ArrayList<>(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes"));
         command.addAll(List.of("-days", "2", "-subj", "/CN=" + name));
         command.addAll(List.of("-keyout", name + ".key", "-out", name + ".crt"));
         if (!name.equals("ca")) {
             command.addAll(List.of("-CA", "ca.crt", "-CAkey", "ca.key"));
         }
         command.addAll(more);
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException(said);

@@ -26,17 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 class DocumentedCommandsIT {
-    private static final Pattern BLOCK =
-            Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
     /** The programs that stay until Ctrl+C, each with a command that succeeds once they are there. */
-    private static final Map<String, String> STAYING =
-            Map.of(
-                    "./e3fx", "jcmd $! GC.class_histogram | grep -q shell.WelcomePage",
-                    "./e3fx up", "grep -q 'Ctrl+C stops all members' shown");
+    private static final Map<String, String> STAYING = Map.of(
+            "./e3fx", "jcmd $! GC.class_histogram | grep -q shell.WelcomePage",
+            "./e3fx up", "grep -q 'Ctrl+C stops all members' shown");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     @Timeout(300)
@@ -46,17 +45,15 @@ class DocumentedCommandsIT {
                 .isTrue();
         layOutBuild();
         try (Terminal terminal = new Terminal(folder)) {
-            assumeThat(
-                            terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
-                                    .status())
+            assumeThat(terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
+                            .status())
                     .as("all is installed (Debian: curl, etcd-client, libgtk-3-0)")
                     .isZero();
-            String pages =
-                    Files.readString(Path.of("../README.md"))
-                            + Files.readString(Path.of("../docs/guide.md"));
+            String pages = Files.readString(Path.of("../README.md")) + Files.readString(Path.of("../docs/guide.md"));
             BLOCK.matcher(pages).results().forEach(block -> play(terminal, block));
 
-            assertThat(terminal.type("kill -INT '%./e3fx up' && wait '%./e3fx up'").status())
+            assertThat(terminal.type("kill -INT '%./e3fx up' && wait '%./e3fx up'")
+                            .status())
                     .as("how the members end by Ctrl+C")
                     .isZero();
             terminal.type("rm packaging/target/run/1/lib/*");
@@ -70,7 +67,8 @@ class DocumentedCommandsIT {
         Path lib = Files.createDirectories(runs.resolve("1/lib"));
         Files.copy(Path.of("../packaging/start.sh"), folder.resolve("packaging/start.sh"));
         Files.writeString(runs.resolve("current"), "1");
-        Files.createSymbolicLink(lib.resolve("node"), Path.of("../node/target/lib").toRealPath());
+        Files.createSymbolicLink(
+                lib.resolve("node"), Path.of("../node/target/lib").toRealPath());
         Files.createSymbolicLink(lib.resolve("app"), Path.of("target/lib").toRealPath());
         Files.createSymbolicLink(lib.resolve("javafx"), Path.of("target/javafx").toRealPath());
     }
@@ -107,8 +105,6 @@ class DocumentedCommandsIT {
 
     private static Pattern pattern(String output) {
         return Pattern.compile(
-                Stream.of(output.split("…", -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining(".*")));
+                Stream.of(output.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
     }
 }

@@ -28,7 +28,8 @@ class DraftsAfterKillIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     @Timeout(180)
@@ -43,7 +44,9 @@ class DraftsAfterKillIT {
             kill(first);
             Process second = start(etcd.url(), home, "/app/x");
             try (BufferedReader out = second.inputReader()) {
-                assertThat(out.lines().filter(line -> line.startsWith("typed: ")).findFirst())
+                assertThat(out.lines()
+                                .filter(line -> line.startsWith("typed: "))
+                                .findFirst())
                         .contains("typed: typed and not saved");
             } finally {
                 kill(second);
@@ -54,20 +57,20 @@ class DraftsAfterKillIT {
     }
 
     private static Process start(String url, Path home, String... more) throws IOException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                System.getProperty("java.home") + "/bin/java",
-                                "-Dglass.platform=Headless",
-                                "-Dprism.order=sw",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                TypingProcess.class.getName(),
-                                url,
-                                home.toString()));
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Dglass.platform=Headless",
+                "-Dprism.order=sw",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                TypingProcess.class.getName(),
+                url,
+                home.toString()));
         command.addAll(List.of(more));
-        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private static void kill(Process process) throws InterruptedException {
@@ -85,7 +88,8 @@ class DraftsAfterKillIT {
 
     private static boolean isOnDisk(Path home, String text) throws IOException {
         try (Stream<Path> all = Files.walk(home)) {
-            for (Path file : all.filter(path -> path.toString().endsWith(".draft")).toList()) {
+            for (Path file :
+                    all.filter(path -> path.toString().endsWith(".draft")).toList()) {
                 if (Files.readString(file).contains(text)) {
                     return true;
                 }
@@ -98,11 +102,10 @@ class DraftsAfterKillIT {
     }
 
     private static void putWhenUp(String url) throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(url))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .PUT(HttpRequest.BodyPublishers.ofString("value=old"))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(HttpRequest.BodyPublishers.ofString("value=old"))
+                .build();
         Instant end = Instant.now().plus(DEADLINE);
         try (HttpClient http = HttpClient.newHttpClient()) {
             while (true) {

@@ -62,8 +62,7 @@ final class Driver {
 
     void await(String what, Duration deadline, Callable<Boolean> condition) {
         try {
-            WaitForAsyncUtils.waitFor(
-                    deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
+            WaitForAsyncUtils.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
         } catch (TimeoutException e) {
             throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
         }
@@ -71,11 +70,10 @@ final class Driver {
     }
 
     private List<String> texts() {
-        return FxExtension.onFx(() ->
-                robot.lookup(".text").queryAllAs(Text.class).stream()
-                        .filter(Driver::isShown)
-                        .map(Text::getText)
-                        .toList());
+        return FxExtension.onFx(() -> robot.lookup(".text").queryAllAs(Text.class).stream()
+                .filter(Driver::isShown)
+                .map(Text::getText)
+                .toList());
     }
 
     /** Waits until a control is there and can be used, then clicks it. */
@@ -86,26 +84,22 @@ final class Driver {
     }
 
     boolean isUsable(String query) {
-        return robot.lookup(query).queryAll().stream()
-                .anyMatch(node -> isShown(node) && !node.isDisabled());
+        return robot.lookup(query).queryAll().stream().anyMatch(node -> isShown(node) && !node.isDisabled());
     }
 
     /** Whether a line of the tree, or any label, shows this text. */
     boolean shows(String text) {
         return robot.lookup((Node node) ->
-                        node instanceof Labeled labeled
-                                && text.equals(labeled.getText())
-                                && isShown(node))
+                        node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
                 .tryQuery()
                 .isPresent();
     }
 
     boolean showsPartly(String text) {
-        return robot.lookup((Node node) ->
-                        node instanceof Labeled labeled
-                                && labeled.getText() != null
-                                && labeled.getText().contains(text)
-                                && isShown(node))
+        return robot.lookup((Node node) -> node instanceof Labeled labeled
+                        && labeled.getText() != null
+                        && labeled.getText().contains(text)
+                        && isShown(node))
                 .tryQuery()
                 .isPresent();
     }
@@ -113,9 +107,7 @@ final class Driver {
     /** Whether a toast contains this text. A toast is not a label, so {@link #showsPartly} does not find it. */
     boolean showsToast(String text) {
         return robot.lookup((Node node) ->
-                        node instanceof Notification toast
-                                && toast.getMessage().contains(text)
-                                && isShown(node))
+                        node instanceof Notification toast && toast.getMessage().contains(text) && isShown(node))
                 .tryQuery()
                 .isPresent();
     }
@@ -123,15 +115,13 @@ final class Driver {
     /** What shows this text: a line of the tree, or any label. */
     Node label(String text) {
         return robot.lookup((Node node) ->
-                        node instanceof Labeled labeled
-                                && text.equals(labeled.getText())
-                                && isShown(node))
+                        node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
                 .query();
     }
 
     int count(String query) {
-        return FxExtension.onFx(() ->
-                (int) robot.lookup(query).queryAll().stream().filter(Driver::isShown).count());
+        return FxExtension.onFx(() -> (int)
+                robot.lookup(query).queryAll().stream().filter(Driver::isShown).count());
     }
 
     boolean isInTree(String path) {
@@ -168,19 +158,16 @@ final class Driver {
 
     /** Types a text where the focus is, be it in a dialog. */
     void type(String text) {
-        robot.targetWindow(
-                FxExtension.onFx(() ->
-                        Window.getWindows().stream()
-                                .filter(window -> window instanceof Stage)
-                                .toList()
-                                .getLast()));
+        robot.targetWindow(FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(window -> window instanceof Stage)
+                .toList()
+                .getLast()));
         robot.write(text, 0);
         WaitForAsyncUtils.waitForFxEvents();
     }
 
     boolean hasFocus(String query) {
-        return FxExtension.onFx(
-                () -> robot.lookup(query).queryAll().stream().anyMatch(Node::isFocused));
+        return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream().anyMatch(Node::isFocused));
     }
 
     /** Goes on with Tab until a control has the focus; everything must be reachable so. */
@@ -199,9 +186,9 @@ final class Driver {
         List<String> command = new ArrayList<>(List.of("curl", "-s", "-S", "-L"));
         command.addAll(List.of(arguments));
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            String printed =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             process.waitFor();
             return printed;
         } catch (IOException e) {
@@ -221,15 +208,11 @@ final class Driver {
     }
 
     String put(String url, String value) {
-        return send(
-                HttpRequest.newBuilder(URI.create(url))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .PUT(
-                                HttpRequest.BodyPublishers.ofString(
-                                        "value="
-                                                + java.net.URLEncoder.encode(
-                                                        value, StandardCharsets.UTF_8)))
-                        .build());
+        return send(HttpRequest.newBuilder(URI.create(url))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(HttpRequest.BodyPublishers.ofString(
+                        "value=" + java.net.URLEncoder.encode(value, StandardCharsets.UTF_8)))
+                .build());
     }
 
     String delete(String url) {

@@ -34,7 +34,8 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class ExchangeScenariosIT {
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Path folder;
     private Wiring wiring;
@@ -108,11 +109,10 @@ class ExchangeScenariosIT {
         Path file = folder.resolve("app.csv");
         driver.await("the table", () -> driver.isUsable("#dialog-action"));
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup("#export-place")
-                                .queryTextInputControl()
-                                .setText(file.toString()));
+                .interact(() -> driver.robot()
+                        .lookup("#export-place")
+                        .queryTextInputControl()
+                        .setText(file.toString()));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.await("the file", () -> Files.exists(file));
@@ -133,17 +133,13 @@ class ExchangeScenariosIT {
         driver.put(member.url() + "/v2/keys/copy/alone", "1");
         run(ExchangeTool.COMPARE);
         driver.await("the dialog", () -> driver.isUsable("#compare-directory"));
-        driver.robot()
-                .interact(() -> {
-                    driver.robot()
-                            .lookup("#compare-directory")
-                            .queryTextInputControl()
-                            .setText("/app");
-                    driver.robot()
-                            .lookup("#differences-directory")
-                            .queryTextInputControl()
-                            .setText("/copy");
-                });
+        driver.robot().interact(() -> {
+            driver.robot().lookup("#compare-directory").queryTextInputControl().setText("/app");
+            driver.robot()
+                    .lookup("#differences-directory")
+                    .queryTextInputControl()
+                    .setText("/copy");
+        });
         driver.click("#dialog-action");
         driver.await("only one differs", () -> driver.shows("1 only here, 2 the same."));
         assertThat(driver.shows("Change nothing")).isTrue();
@@ -151,7 +147,8 @@ class ExchangeScenariosIT {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.await(
-                "it is deleted", () -> driver.get(url.replace("formula", "alone")).contains("100"));
+                "it is deleted",
+                () -> driver.get(url.replace("formula", "alone")).contains("100"));
         assertThat(driver.get(url)).contains("\"=1+1\"");
     }
 
@@ -167,8 +164,7 @@ class ExchangeScenariosIT {
         driver.await("the plan there", () -> driver.showsPartly("Copy one key"));
         driver.click("#dialog-action");
         driver.await(
-                "it is there",
-                () -> driver.get(member.url() + "/v2/keys/app/a").contains("\"value\":\"1\""));
+                "it is there", () -> driver.get(member.url() + "/v2/keys/app/a").contains("\"value\":\"1\""));
     }
 
     /** How many keys the last task has left as they were; none while it is under way. */
@@ -189,7 +185,8 @@ class ExchangeScenariosIT {
     }
 
     private void openPage(ApiVersion api) {
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
     }

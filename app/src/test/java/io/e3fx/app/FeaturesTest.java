@@ -23,17 +23,15 @@ class FeaturesTest {
     void eachRowNamesATestThatThereIs() throws IOException {
         String table = Files.readString(TABLE);
         List<MatchResult> named = NAMED.matcher(table).results().toList();
-        assertThat(named).isNotEmpty().hasSize((int) ROW.matcher(table).results().count());
+        assertThat(named).isNotEmpty().hasSize((int)
+                ROW.matcher(table).results().count());
         for (MatchResult test : named) {
-            assertThat(source(test.group(1)))
-                    .as(test.group())
-                    .contains("void " + test.group(2) + "(");
+            assertThat(source(test.group(1))).as(test.group()).contains("void " + test.group(2) + "(");
         }
     }
 
     private static String source(String className) throws IOException {
-        try (Stream<Path> found =
-                Files.find(TESTS, 20, (path, _) -> path.endsWith(className + ".java"))) {
+        try (Stream<Path> found = Files.find(TESTS, 20, (path, _) -> path.endsWith(className + ".java"))) {
             List<Path> files = found.toList();
             assertThat(files).as(className).hasSize(1);
             return Files.readString(files.getFirst());

@@ -13,13 +13,12 @@ public final class Frames {
     /** Returns when so many more frames were made. */
     public static void await(int count) throws InterruptedException {
         CountDownLatch left = new CountDownLatch(count);
-        AnimationTimer timer =
-                new AnimationTimer() {
-                    @Override
-                    public void handle(long nowNanos) {
-                        left.countDown();
-                    }
-                };
+        AnimationTimer timer = new AnimationTimer() {
+            @Override
+            public void handle(long nowNanos) {
+                left.countDown();
+            }
+        };
         Platform.runLater(timer::start);
         if (!left.await(30, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the screen stands still");

@@ -110,17 +110,13 @@ public final class LayoutCheck {
     }
 
     private void named(Node control, String words) {
-        boolean isPart =
-                control.getStyleClass().contains("arrow-button")
-                        || control.getStyleClass().contains("increment-arrow-button")
-                        || control instanceof MenuButton
-                        || control.getId() == null
-                                && control instanceof ButtonBase button
-                                && button.getGraphic() == null;
-        boolean hasName =
-                words != null && !words.isEmpty() && control instanceof ButtonBase
-                        || control.getAccessibleText() != null
-                                && !control.getAccessibleText().isBlank();
+        boolean isPart = control.getStyleClass().contains("arrow-button")
+                || control.getStyleClass().contains("increment-arrow-button")
+                || control instanceof MenuButton
+                || control.getId() == null && control instanceof ButtonBase button && button.getGraphic() == null;
+        boolean hasName = words != null && !words.isEmpty() && control instanceof ButtonBase
+                || control.getAccessibleText() != null
+                        && !control.getAccessibleText().isBlank();
         if (!hasName && !isPart) {
             problems.add("without a name: " + control);
         }
@@ -134,14 +130,13 @@ public final class LayoutCheck {
             Color ground = ground(text.getParent());
             double contrast = contrast(over(color, ground), ground);
             if (contrast < LEAST_CONTRAST) {
-                problems.add(
-                        String.format(
-                                Locale.ROOT,
-                                "contrast %.2f: \"%s\" %s on %s",
-                                contrast,
-                                text.getText().lines().findFirst().orElse(""),
-                                color,
-                                ground));
+                problems.add(String.format(
+                        Locale.ROOT,
+                        "contrast %.2f: \"%s\" %s on %s",
+                        contrast,
+                        text.getText().lines().findFirst().orElse(""),
+                        color,
+                        ground));
             }
         }
     }
@@ -180,9 +175,7 @@ public final class LayoutCheck {
             }
         }
         Color ground =
-                node.getScene() != null && node.getScene().getFill() instanceof Color color
-                        ? color
-                        : Color.WHITE;
+                node.getScene() != null && node.getScene().getFill() instanceof Color color ? color : Color.WHITE;
         for (Color layer : layers.reversed()) {
             ground = over(layer, ground);
         }
@@ -200,8 +193,7 @@ public final class LayoutCheck {
     }
 
     private static Color over(Color above, Color below) {
-        return below.interpolate(
-                Color.color(above.getRed(), above.getGreen(), above.getBlue()), above.getOpacity());
+        return below.interpolate(Color.color(above.getRed(), above.getGreen(), above.getBlue()), above.getOpacity());
     }
 
     /** How much two colours differ, from 1 to 21. */
@@ -212,9 +204,7 @@ public final class LayoutCheck {
     }
 
     private static double luminance(Color color) {
-        return 0.2126 * linear(color.getRed())
-                + 0.7152 * linear(color.getGreen())
-                + 0.0722 * linear(color.getBlue());
+        return 0.2126 * linear(color.getRed()) + 0.7152 * linear(color.getGreen()) + 0.0722 * linear(color.getBlue());
     }
 
     private static double linear(double part) {

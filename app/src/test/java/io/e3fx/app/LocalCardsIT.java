@@ -33,7 +33,8 @@ class LocalCardsIT {
 
     private static final Duration START = Duration.ofSeconds(60);
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private Wiring wiring;
     private Driver driver;
@@ -115,21 +116,16 @@ class LocalCardsIT {
 
     /** Empty while the cluster has no such member. */
     private String id(String name) {
-        return FxExtension.onFx(() ->
-                driver.workspace().members().clusterProperty().get().members().stream()
-                        .filter(member -> member.name().equals(name))
-                        .map(MemberView::id)
-                        .findFirst()
-                        .orElse(""));
+        return FxExtension.onFx(() -> driver.workspace().members().clusterProperty().get().members().stream()
+                .filter(member -> member.name().equals(name))
+                .map(MemberView::id)
+                .findFirst()
+                .orElse(""));
     }
 
     private String log() {
-        return FxExtension.onFx(() ->
-                String.valueOf(
-                        driver.robot()
-                                .lookup("#log")
-                                .query()
-                                .queryAccessibleAttribute(AccessibleAttribute.TEXT)));
+        return FxExtension.onFx(() -> String.valueOf(
+                driver.robot().lookup("#log").query().queryAccessibleAttribute(AccessibleAttribute.TEXT)));
     }
 
     private boolean isSaid(String part) {
@@ -149,23 +145,17 @@ class LocalCardsIT {
     /** The lines that can be copied from the first page, as they stand. */
     private void runFirstSteps() throws Exception {
         driver.click(".clusters .tab");
-        List<String> lines =
-                FxExtension.onFx(() ->
-                        driver
-                                .robot()
-                                .lookup(".first-steps .command-text")
-                                .queryAllAs(Label.class)
-                                .stream()
-                                .map(Label::getText)
-                                .toList());
+        List<String> lines = FxExtension.onFx(
+                () -> driver.robot().lookup(".first-steps .command-text").queryAllAs(Label.class).stream()
+                        .map(Label::getText)
+                        .toList());
         assertThat(lines).hasSize(5);
         for (String line : lines) {
             if (line.startsWith("curl") || OneMember.isEtcdInstalled()) {
                 ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
                 shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
                 Process run = shell.redirectErrorStream(true).start();
-                String said =
-                        new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                String said = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 assertThat(run.waitFor()).as("%s: %s", line, said).isZero();
                 assertThat(said).containsAnyOf("OK", "world", "d29ybGQ=");
             }

@@ -47,7 +47,8 @@ class LocalFaultsIT {
     private static final Duration START = Duration.ofSeconds(60);
     private static final int MANY_KEYS = 2_000;
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Path folder;
     private Wiring wiring;
@@ -79,10 +80,9 @@ class LocalFaultsIT {
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await("a leader", START, () -> driver.count(".member-card.leader") == 1);
         driver.await("live", START, () -> driver.shows("Live"));
-        urls =
-                members().stream()
-                        .map(member -> member.clientUrl().orElseThrow().toString())
-                        .toList();
+        urls = members().stream()
+                .map(member -> member.clientUrl().orElseThrow().toString())
+                .toList();
     }
 
     @AfterEach
@@ -118,9 +118,8 @@ class LocalFaultsIT {
             driver.click("#save");
             driver.await(
                     "saved",
-                    () ->
-                            driver.get(driver.workspace().cluster().endpoint() + "/v2/keys/k")
-                                    .contains("\"value\":\"mine\""));
+                    () -> driver.get(driver.workspace().cluster().endpoint() + "/v2/keys/k")
+                            .contains("\"value\":\"mine\""));
             assertThat(driver.get(key)).contains("\"value\":\"theirs\"");
         }
     }
@@ -132,9 +131,7 @@ class LocalFaultsIT {
         Session byName = byName(driver.workspace().cluster().endpoint(), told);
         give(new Order.Isolate(first, Duration.ofMinutes(5)));
         driver.await("it is said to be isolated", () -> driver.shows("Isolated"));
-        driver.await(
-                "another one is read from",
-                () -> !readFrom().equals(first) && driver.shows("Live"));
+        driver.await("another one is read from", () -> !readFrom().equals(first) && driver.shows("Live"));
         driver.put(driver.workspace().cluster().endpoint() + "/v2/keys/k", "new");
         driver.await("what is new is shown", () -> driver.shows("k"));
         driver.await(
@@ -175,8 +172,7 @@ class LocalFaultsIT {
             driver.await("a tenth is done", () -> done() > MANY_KEYS / 10);
             String leader = members(MemberView.Standing.LEADER).getFirst().name();
             driver.click("#kill-" + leader);
-            driver.await(
-                    "it has ended", START, () -> task().state() instanceof Task.State.Finished);
+            driver.await("it has ended", START, () -> task().state() instanceof Task.State.Finished);
             assertThat(((Task.State.Finished) task().state()).report().isAllDone())
                     .as("all done: %s", task().state())
                     .isTrue();
@@ -188,12 +184,7 @@ class LocalFaultsIT {
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> told) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
         Session session =
-                new Session(
-                        ClusterAccess.of(List.of(named)),
-                        told::add,
-                        _ -> {},
-                        _ -> {},
-                        InstantSource.system());
+                new Session(ClusterAccess.of(List.of(named)), told::add, _ -> {}, _ -> {}, InstantSource.system());
         session.start();
         driver.await("live", () -> told.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;
@@ -207,9 +198,7 @@ class LocalFaultsIT {
     }
 
     private void give(Order order) throws Exception {
-        new ClusterHome(folder)
-                .cluster(ClusterHome.DEFAULT_CLUSTER)
-                .give(order, NodeRuntime.find());
+        new ClusterHome(folder).cluster(ClusterHome.DEFAULT_CLUSTER).give(order, NodeRuntime.find());
     }
 
     private Task task() {
@@ -219,8 +208,7 @@ class LocalFaultsIT {
     private int done() {
         return driver.workspace().cluster().tasks().tasks().stream()
                 .map(Task::state)
-                .mapToInt(state ->
-                        state instanceof Task.State.Running running ? running.doneCount() : 0)
+                .mapToInt(state -> state instanceof Task.State.Running running ? running.doneCount() : 0)
                 .sum();
     }
 
@@ -234,7 +222,9 @@ class LocalFaultsIT {
     }
 
     private List<MemberView> members(MemberView.Standing standing) {
-        return members().stream().filter(member -> member.standing() == standing).toList();
+        return members().stream()
+                .filter(member -> member.standing() == standing)
+                .toList();
     }
 
     private List<MemberView> members() {
@@ -243,9 +233,8 @@ class LocalFaultsIT {
     }
 
     private List<String> tabs() {
-        return FxExtension.onFx(() ->
-                driver.robot().lookup(".clusters").<TabPane>query().getTabs().stream()
-                        .map(tab -> tab.getText())
-                        .toList());
+        return FxExtension.onFx(() -> driver.robot().lookup(".clusters").<TabPane>query().getTabs().stream()
+                .map(tab -> tab.getText())
+                .toList());
     }
 }

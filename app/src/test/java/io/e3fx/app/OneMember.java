@@ -45,17 +45,12 @@ public final class OneMember implements AutoCloseable {
         this(program, folder, cablePort, freePort());
     }
 
-    private OneMember(List<String> program, Path folder, int cablePort, int clientPort)
-            throws IOException {
+    private OneMember(List<String> program, Path folder, int cablePort, int clientPort) throws IOException {
         this(program, folder, cablePort, clientPort, Optional.empty());
     }
 
     private OneMember(
-            List<String> program,
-            Path folder,
-            int cablePort,
-            int clientPort,
-            Optional<Certificates> certificates)
+            List<String> program, Path folder, int cablePort, int clientPort, Optional<Certificates> certificates)
             throws IOException {
         this.certificates = certificates;
         this.program = program;
@@ -83,12 +78,7 @@ public final class OneMember implements AutoCloseable {
 
     /** The same that wants certificates of its clients, as that of a Kubernetes cluster does. */
     static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
-        return new OneMember(
-                List.of("etcd", "--enable-v2=false"),
-                folder,
-                0,
-                freePort(),
-                Optional.of(certificates));
+        return new OneMember(List.of("etcd", "--enable-v2=false"), folder, 0, freePort(), Optional.of(certificates));
     }
 
     /** Ours that wants certificates of its clients. */
@@ -225,27 +215,27 @@ public final class OneMember implements AutoCloseable {
         Files.createDirectories(folder);
         String peer = "http://127.0.0.1:" + peerPort;
         List<String> command = new ArrayList<>(program);
-        command.addAll(
-                List.of(
-                        "--name",
-                        "one",
-                        "--data-dir",
-                        folder.resolve("data").toString(),
-                        "--listen-client-urls",
-                        url(),
-                        "--advertise-client-urls",
-                        advertised,
-                        "--listen-peer-urls",
-                        peer,
-                        "--initial-advertise-peer-urls",
-                        peer,
-                        "--initial-cluster",
-                        "one=" + peer));
+        command.addAll(List.of(
+                "--name",
+                "one",
+                "--data-dir",
+                folder.resolve("data").toString(),
+                "--listen-client-urls",
+                url(),
+                "--advertise-client-urls",
+                advertised,
+                "--listen-peer-urls",
+                peer,
+                "--initial-advertise-peer-urls",
+                peer,
+                "--initial-cluster",
+                "one=" + peer));
         certificates.ifPresent(files -> command.addAll(files.memberFlags()));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
         return builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
                 .start();
     }
 }

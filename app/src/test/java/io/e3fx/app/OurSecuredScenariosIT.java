@@ -20,9 +20,7 @@ class OurSecuredScenariosIT extends SecuredScenarios {
 
     @Override
     OneMember member(Path folder, Optional<Certificates> certificates) throws IOException {
-        return certificates.isPresent()
-                ? OneMember.ofOurs(folder, certificates.get())
-                : OneMember.ofOurs(folder);
+        return certificates.isPresent() ? OneMember.ofOurs(folder, certificates.get()) : OneMember.ofOurs(folder);
     }
 
     @Test

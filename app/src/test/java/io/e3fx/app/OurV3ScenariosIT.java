@@ -53,8 +53,7 @@ class OurV3ScenariosIT extends V3Scenarios {
         Driver.curl("-XPUT", keys + "/d/short", "-d", "value=1", "-d", "ttl=1");
         driver.await("the directory", () -> driver.shows("d"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
-        driver.await(
-                "its end", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
+        driver.await("its end", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
         driver.await("since when", () -> driver.showsPartly("the v2 API does not tell"));
         driver.click("#events-watch");
         Driver.curl("-XDELETE", keys + "/d?recursive=true");

@@ -45,10 +45,8 @@ final class PalettePng {
             }
         }
         IndexColorModel model =
-                new IndexColorModel(
-                        8, COLOURS, palette, 0, false, -1, java.awt.image.DataBuffer.TYPE_BYTE);
-        BufferedImage picture =
-                new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
+                new IndexColorModel(8, COLOURS, palette, 0, false, -1, java.awt.image.DataBuffer.TYPE_BYTE);
+        BufferedImage picture = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
         for (int y = 0; y < height; y++) {
             for (int x = 0; x < width; x++) {
                 picture.getRaster().setSample(x, y, 0, places.get(pixels[y * width + x]));
@@ -75,11 +73,10 @@ final class PalettePng {
         List<List<Integer>> boxes = new ArrayList<>();
         boxes.add(new ArrayList<>(counts.keySet()));
         while (boxes.size() < COLOURS) {
-            List<Integer> widest =
-                    boxes.stream()
-                            .filter(box -> box.size() > 1)
-                            .max(Comparator.comparingLong(box -> weight(box, counts)))
-                            .orElse(null);
+            List<Integer> widest = boxes.stream()
+                    .filter(box -> box.size() > 1)
+                    .max(Comparator.comparingLong(box -> weight(box, counts)))
+                    .orElse(null);
             if (widest == null) {
                 break;
             }

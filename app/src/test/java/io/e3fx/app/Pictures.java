@@ -56,7 +56,8 @@ class Pictures {
 
     private static final String DATABASE = "/config/checkout/database";
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private Stage stage;
     private Wiring wiring;
@@ -69,8 +70,7 @@ class Pictures {
     @Start
     void start(Stage shown) {
         stage = shown;
-        Locale.setDefault(
-                Locale.forLanguageTag(System.getProperty("e3fx.pictures.language", "en")));
+        Locale.setDefault(Locale.forLanguageTag(System.getProperty("e3fx.pictures.language", "en")));
         texts = Texts.load();
         System.setProperty("user.home", home.toString());
         Path folder = home.resolve(".local").resolve("share").resolve("e3fx");
@@ -134,21 +134,18 @@ class Pictures {
         driver.await(
                 "all members",
                 START,
-                () ->
-                        says("status.live")
-                                && driver.count(".member-card") == 3
-                                && driver.count(".member-card.leader") == 1);
-        url =
-                FxExtension.onFx(() ->
-                        driver.workspace()
-                                .members()
-                                .clusterProperty()
-                                .get()
-                                .leader()
-                                .orElseThrow()
-                                .clientUrl()
-                                .orElseThrow()
-                                .toString());
+                () -> says("status.live")
+                        && driver.count(".member-card") == 3
+                        && driver.count(".member-card.leader") == 1);
+        url = FxExtension.onFx(() -> driver.workspace()
+                .members()
+                .clusterProperty()
+                .get()
+                .leader()
+                .orElseThrow()
+                .clientUrl()
+                .orElseThrow()
+                .toString());
         picture("empty");
     }
 
@@ -156,11 +153,7 @@ class Pictures {
         run(AppCommand.LOAD_SAMPLES);
         driver.await("the samples", START, () -> driver.shows("config"));
         for (String key :
-                List.of(
-                        "/leases/jobs/nightly-report",
-                        "/flags/maintenance",
-                        "/services/checkout",
-                        DATABASE)) {
+                List.of("/leases/jobs/nightly-report", "/flags/maintenance", "/services/checkout", DATABASE)) {
             show(key);
         }
         picture("key");
@@ -188,10 +181,16 @@ class Pictures {
         picture("invalid");
         driver.robot().interact(() -> driver.workspace().editor().revert());
         driver.robot()
-                .interact(() -> ((MenuButton) node("#value-display")).getItems().getLast().fire());
+                .interact(() -> ((MenuButton) node("#value-display"))
+                        .getItems()
+                        .getLast()
+                        .fire());
         picture("bytes");
         driver.robot()
-                .interact(() -> ((MenuButton) node("#value-display")).getItems().getFirst().fire());
+                .interact(() -> ((MenuButton) node("#value-display"))
+                        .getItems()
+                        .getFirst()
+                        .fire());
     }
 
     private Node node(String query) {
@@ -237,12 +236,11 @@ class Pictures {
         driver.put(key, "EUR");
         driver.await("both", () -> driver.shows("EUR"));
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup("#events-table")
-                                .queryTableView()
-                                .getSelectionModel()
-                                .selectFirst());
+                .interact(() -> driver.robot()
+                        .lookup("#events-table")
+                        .queryTableView()
+                        .getSelectionModel()
+                        .selectFirst());
         driver.await("what differs", () -> driver.isUsable("#difference"));
         picture("events");
     }
@@ -251,9 +249,7 @@ class Pictures {
         show(DATABASE);
         String base = value();
         String mine = base.replace("db-1.internal", "db-9.internal").replace("5432", "5433");
-        String theirs =
-                base.replace("db-1.internal", "db-4.internal")
-                        .replace("\"max\": 32", "\"max\": 64");
+        String theirs = base.replace("db-1.internal", "db-4.internal").replace("\"max\": 32", "\"max\": 64");
         run(AppCommand.EDIT);
         driver.robot().interact(() -> driver.workspace().editor().type(mine));
         run(AppCommand.COMPARE);
@@ -310,20 +306,16 @@ class Pictures {
     }
 
     private void accounts() throws Exception {
-        Permission jobs =
-                new Permission(new Permission.Keys.Prefix("/jobs/"), Permission.Access.READ_WRITE);
-        assertThat(
-                        driver.workspace()
-                                .cluster()
-                                .session()
-                                .accounts()
-                                .apply(
-                                        List.of(
-                                                new AccountChange.AddRole("operators"),
-                                                new AccountChange.Allow("operators", jobs),
-                                                new AccountChange.AddUser(
-                                                        new Credentials("ann", "secret")),
-                                                new AccountChange.GrantRole("ann", "operators"))))
+        Permission jobs = new Permission(new Permission.Keys.Prefix("/jobs/"), Permission.Access.READ_WRITE);
+        assertThat(driver.workspace()
+                        .cluster()
+                        .session()
+                        .accounts()
+                        .apply(List.of(
+                                new AccountChange.AddRole("operators"),
+                                new AccountChange.Allow("operators", jobs),
+                                new AccountChange.AddUser(new Credentials("ann", "secret")),
+                                new AccountChange.GrantRole("ann", "operators"))))
                 .isEmpty();
         run(AccountsTool.OPEN);
         driver.await("the user", () -> driver.shows("ann"));
@@ -342,8 +334,7 @@ class Pictures {
     /** Those that find keys, take them elsewhere, and tell of what happens. */
     private void tools() throws Exception {
         run(SearchTool.OPEN);
-        driver.robot()
-                .interact(() -> ((TextInputControl) node("#search-words")).setText("internal"));
+        driver.robot().interact(() -> ((TextInputControl) node("#search-words")).setText("internal"));
         fire("#search-start");
         driver.await("found", () -> driver.count("#search-table .table-row-cell:filled") > 0);
         picture("search");
@@ -357,9 +348,7 @@ class Pictures {
         dialog("import", ExchangeTool.IMPORT);
         run(ExchangeTool.COMPARE);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
-        driver.robot()
-                .interact(
-                        () -> ((TextInputControl) node("#compare-directory")).setText("/services"));
+        driver.robot().interact(() -> ((TextInputControl) node("#compare-directory")).setText("/services"));
         fire("#dialog-action");
         driver.await("both", () -> driver.count("#differences-table .table-row-cell:filled") > 0);
         picture("differences");
@@ -376,12 +365,10 @@ class Pictures {
 
     private void menus() throws Exception {
         MenuButton menu = (MenuButton) node("#menu-etcd1");
-        screenshots.take(
-                "member-menu",
-                () -> {
-                    menu.hide();
-                    menu.show();
-                });
+        screenshots.take("member-menu", () -> {
+            menu.hide();
+            menu.show();
+        });
         driver.robot().interact(menu::hide);
         choose(AppCommand.PALETTE);
         picture("palette");
@@ -401,12 +388,10 @@ class Pictures {
     private void home() throws Exception {
         choose(AppCommand.CONNECT);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
-        driver.robot()
-                .interact(() -> {
-                    ((TextInputControl) node("#connection-name")).setText("Staging");
-                    ((TextInputControl) node(".dialog-pane #address"))
-                            .setText("http://127.0.0.1:1,http://127.0.0.1:2");
-                });
+        driver.robot().interact(() -> {
+            ((TextInputControl) node("#connection-name")).setText("Staging");
+            ((TextInputControl) node(".dialog-pane #address")).setText("http://127.0.0.1:1,http://127.0.0.1:2");
+        });
         fire("#connection-save");
         Workspace before = driver.workspace();
         choose(AppCommand.NEW_LOCAL);
@@ -435,31 +420,27 @@ class Pictures {
     /** Chooses it in the menu of the window. */
     private void choose(AppCommand command) {
         driver.robot()
-                .interact(() ->
-                        ((MenuBar) node(".menu-bar"))
-                                .getMenus().stream()
-                                        .flatMap(menu -> menu.getItems().stream())
-                                        .filter(item ->
-                                                texts.get(command.text()).equals(item.getText()))
-                                        .findFirst()
-                                        .orElseThrow()
-                                        .fire());
+                .interact(() -> ((MenuBar) node(".menu-bar"))
+                        .getMenus().stream()
+                                .flatMap(menu -> menu.getItems().stream())
+                                .filter(item -> texts.get(command.text()).equals(item.getText()))
+                                .findFirst()
+                                .orElseThrow()
+                                .fire());
     }
 
     private void write(Write write) {
-        assertThat(driver.workspace().cluster().access().write(write))
-                .isInstanceOf(WriteResult.Done.class);
+        assertThat(driver.workspace().cluster().access().write(write)).isInstanceOf(WriteResult.Done.class);
     }
 
     private String value() {
-        return FxExtension.onFx(() ->
-                driver.workspace()
-                        .editor()
-                        .stateProperty()
-                        .get()
-                        .shown()
-                        .flatMap(KeyNode::value)
-                        .orElseThrow());
+        return FxExtension.onFx(() -> driver.workspace()
+                .editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .flatMap(KeyNode::value)
+                .orElseThrow());
     }
 
     private void troubles() throws Exception {
@@ -478,10 +459,9 @@ class Pictures {
 
     /** Whether a text of the bundle is shown, whatever fills its places. */
     private boolean says(String name) {
-        return driver.showsPartly(
-                Stream.of(texts.get(name).split("\\{[^}]*}"))
-                        .max(Comparator.comparingInt(String::length))
-                        .orElseThrow());
+        return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow());
     }
 
     /** Chooses a key or directory, and waits until it was read. */
@@ -489,14 +469,13 @@ class Pictures {
         driver.reveal(key);
         driver.await(
                 key,
-                () ->
-                        driver.workspace()
-                                .editor()
-                                .stateProperty()
-                                .get()
-                                .shown()
-                                .filter(node -> node.key().equals(key))
-                                .isPresent());
+                () -> driver.workspace()
+                        .editor()
+                        .stateProperty()
+                        .get()
+                        .shown()
+                        .filter(node -> node.key().equals(key))
+                        .isPresent());
     }
 
     private void tool(String name) throws Exception {
@@ -522,7 +501,8 @@ class Pictures {
     private void fire(String query) {
         driver.await(query, () -> driver.isUsable(query));
         driver.robot()
-                .interact(() -> driver.robot().lookup(query).queryAs(ButtonBase.class).fire());
+                .interact(() ->
+                        driver.robot().lookup(query).queryAs(ButtonBase.class).fire());
     }
 
     private void picture(String name) throws Exception {

@@ -30,7 +30,8 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class RealEtcdIT {
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private static RealEtcd etcd;
 
@@ -52,11 +53,7 @@ class RealEtcdIT {
 
     @Start
     void start(Stage stage) throws IOException {
-        wiring =
-                new Wiring(
-                        stage,
-                        Optional.of(Files.createTempDirectory(home, "app")),
-                        Settings.defaults());
+        wiring = new Wiring(stage, Optional.of(Files.createTempDirectory(home, "app")), Settings.defaults());
         wiring.window().show();
     }
 
@@ -85,7 +82,9 @@ class RealEtcdIT {
         driver.await("the new value", () -> value().equals("3"));
         driver.delete(etcd.url() + "/v2/keys/outside?recursive=true");
         driver.await("it is said to be gone", () -> driver.shows("Not there any more"));
-        assertThat(driver.count("#start-real")).as("buttons of members elsewhere").isZero();
+        assertThat(driver.count("#start-real"))
+                .as("buttons of members elsewhere")
+                .isZero();
     }
 
     @Test
@@ -99,19 +98,14 @@ class RealEtcdIT {
         robot.write("first").push(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await(
                 "created",
-                () ->
-                        driver.get(etcd.url() + "/v2/keys/keyboard/one")
-                                .contains("\"value\":\"first\""));
+                () -> driver.get(etcd.url() + "/v2/keys/keyboard/one").contains("\"value\":\"first\""));
         driver.await("shown", () -> value().equals("first"));
 
         robot.targetWindow(wiring.window().window());
         robot.push(KeyCode.F2);
         robot.push(KeyCode.SHORTCUT, KeyCode.A).write("second").push(KeyCode.SHORTCUT, KeyCode.S);
         driver.await(
-                "saved",
-                () ->
-                        driver.get(etcd.url() + "/v2/keys/keyboard/one")
-                                .contains("\"value\":\"second\""));
+                "saved", () -> driver.get(etcd.url() + "/v2/keys/keyboard/one").contains("\"value\":\"second\""));
 
         robot.push(KeyCode.ALT, KeyCode.DIGIT1).push(KeyCode.DELETE);
         driver.await("the question", () -> hasFocus("#dialog-action"));
@@ -119,9 +113,7 @@ class RealEtcdIT {
         robot.push(KeyCode.SPACE);
         driver.await(
                 "deleted",
-                () ->
-                        driver.get(etcd.url() + "/v2/keys/keyboard/one")
-                                .contains("\"errorCode\":100"));
+                () -> driver.get(etcd.url() + "/v2/keys/keyboard/one").contains("\"errorCode\":100"));
     }
 
     @Test
@@ -138,14 +130,11 @@ class RealEtcdIT {
         assertThat(driver.get(etcd.url() + "/v2/keys/race")).contains("\"value\":\"theirs\"");
         driver.robot().clickOn("Keep mine");
         driver.click("#save");
-        driver.await(
-                "mine",
-                () -> driver.get(etcd.url() + "/v2/keys/race").contains("\"value\":\"mine\""));
+        driver.await("mine", () -> driver.get(etcd.url() + "/v2/keys/race").contains("\"value\":\"mine\""));
     }
 
     @Test
-    void aClusterThatComesBackIsFollowedAgainAndNothingIsMissed()
-            throws IOException, InterruptedException {
+    void aClusterThatComesBackIsFollowedAgainAndNothingIsMissed() throws IOException, InterruptedException {
         put("/again/a", "1");
         driver.reveal("/again/a");
         driver.await("shown", () -> value().equals("1"));
@@ -163,31 +152,28 @@ class RealEtcdIT {
         driver.reveal("/names/a");
         driver.await("shown", () -> driver.isUsable("#edit"));
         Node root = wiring.window().window().getScene().getRoot();
-        driver.robot()
-                .interact(() -> {
-                    root.applyCss();
-                    for (Node node : root.lookupAll(".button")) {
-                        ButtonBase button = (ButtonBase) node;
-                        boolean hasName =
-                                !button.getText().isEmpty() || button.getAccessibleText() != null;
-                        boolean isPartOfAnother =
-                                button.getStyleClass().contains("arrow-button")
-                                        || button.getId() == null && button.getGraphic() == null;
-                        assertThat(hasName || isPartOfAnother).as("a name of %s", button).isTrue();
-                        Node text = button.lookup(".text");
-                        if (button.isVisible()
-                                && text instanceof Text drawn
-                                && !button.getText().isEmpty()
-                                && button.getWidth() > 0) {
-                            assertThat(drawn.getText())
-                                    .as("the text of %s", button)
-                                    .isEqualTo(button.getText());
-                        }
-                    }
-                    for (Node node : root.lookupAll(".text-input")) {
-                        assertThat(node.getAccessibleText()).as("a name of %s", node).isNotBlank();
-                    }
-                });
+        driver.robot().interact(() -> {
+            root.applyCss();
+            for (Node node : root.lookupAll(".button")) {
+                ButtonBase button = (ButtonBase) node;
+                boolean hasName = !button.getText().isEmpty() || button.getAccessibleText() != null;
+                boolean isPartOfAnother = button.getStyleClass().contains("arrow-button")
+                        || button.getId() == null && button.getGraphic() == null;
+                assertThat(hasName || isPartOfAnother)
+                        .as("a name of %s", button)
+                        .isTrue();
+                Node text = button.lookup(".text");
+                if (button.isVisible()
+                        && text instanceof Text drawn
+                        && !button.getText().isEmpty()
+                        && button.getWidth() > 0) {
+                    assertThat(drawn.getText()).as("the text of %s", button).isEqualTo(button.getText());
+                }
+            }
+            for (Node node : root.lookupAll(".text-input")) {
+                assertThat(node.getAccessibleText()).as("a name of %s", node).isNotBlank();
+            }
+        });
     }
 
     private boolean hasFocus(String query) {

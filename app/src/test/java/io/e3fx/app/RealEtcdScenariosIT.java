@@ -24,9 +24,7 @@ class RealEtcdScenariosIT extends Scenarios {
 
     @BeforeAll
     static void findEtcd() {
-        assumeTrue(
-                OneMember.isEtcdInstalled(),
-                "the real etcd is not installed (Debian: etcd-server)");
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
     }
 
     @AfterEach

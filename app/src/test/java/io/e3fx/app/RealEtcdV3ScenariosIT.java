@@ -27,8 +27,7 @@ class RealEtcdV3ScenariosIT extends V3Scenarios {
     void theDatabaseIsSavedInAFileThatEtcdctlTakes() throws Exception {
         Path file = home.resolve("snapshot.db");
         saveSnapshot(file, "Saved: ");
-        ProcessBuilder etcdctl =
-                new ProcessBuilder("etcdctl", "snapshot", "status", file.toString());
+        ProcessBuilder etcdctl = new ProcessBuilder("etcdctl", "snapshot", "status", file.toString());
         etcdctl.environment().put("ETCDCTL_API", "3");
         assertThat(etcdctl.start().waitFor()).isZero();
     }

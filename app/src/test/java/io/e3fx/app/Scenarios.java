@@ -39,7 +39,8 @@ abstract class Scenarios {
     /** More than the members remember, so that a watch that was away gets error 401. */
     private static final int FOREIGN_EVENTS = 1_100;
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     Path folder;
     private Wiring wiring;
@@ -108,8 +109,7 @@ abstract class Scenarios {
                 () -> Driver.curl(keys + "/app/greeting").contains("\"errorCode\":100"));
         driver.click("#toast-action");
         driver.await(
-                "it is brought back",
-                () -> Driver.curl(keys + "/app/greeting").contains("\"value\":\"theirs\""));
+                "it is brought back", () -> Driver.curl(keys + "/app/greeting").contains("\"value\":\"theirs\""));
         driver.reveal("/app/greeting");
 
         Driver.curl("-XPUT", keys + "/app/second", "-d", "value=2");
@@ -154,8 +154,7 @@ abstract class Scenarios {
         driver.type("2");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await(
-                "curl sees the new key",
-                () -> Driver.curl(keys + "/app/second").contains("\"value\":\"2\""));
+                "curl sees the new key", () -> Driver.curl(keys + "/app/second").contains("\"value\":\"2\""));
         driver.await("it is chosen", () -> isChosen("/app/second"));
 
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
@@ -197,7 +196,9 @@ abstract class Scenarios {
             driver.await("the missed value", () -> value().equals("2"));
             driver.await("the missed directory", () -> shownInTree("new"));
             assertThat(isChosen("/open/inner/key55")).as("still chosen").isTrue();
-            assertThat(isOpen("/open") && isOpen("/open/inner")).as("still open").isTrue();
+            assertThat(isOpen("/open") && isOpen("/open/inner"))
+                    .as("still open")
+                    .isTrue();
             assertThat(isOpen("/closed")).as("opened by nobody").isFalse();
             assertThat(driver.shows("key55")).as("still in sight").isTrue();
             assertThat(scrolled()).as("place of the scroll bar").isEqualTo(scrolled, within());
@@ -215,12 +216,8 @@ abstract class Scenarios {
             String key = member.url() + "/v2/keys/shared/list";
             driver.put(key, "one\ntwo\nthree\nfour\nfive\n");
             // Somebody else has an app, and drafts, of their own.
-            Wiring elsewhere =
-                    FxExtension.onFx(() ->
-                            new Wiring(
-                                    new Stage(),
-                                    Optional.of(folder.resolve("elsewhere")),
-                                    Settings.defaults()));
+            Wiring elsewhere = FxExtension.onFx(
+                    () -> new Wiring(new Stage(), Optional.of(folder.resolve("elsewhere")), Settings.defaults()));
             Workspace first = FxExtension.onFx(() -> openRemote(elsewhere, member.url()));
             editList(first, "one, by the first\ntwo\nthree\nfour\nfive\n");
             attach(member.url());
@@ -241,11 +238,9 @@ abstract class Scenarios {
             driver.press(KeyCode.SHORTCUT, KeyCode.S);
             driver.await(
                     "all lines are there",
-                    () ->
-                            driver.get(key)
-                                    .contains(
-                                            "one, by the second\\none, by the first\\ntwo\\nthree"
-                                                    + "\\nfour\\nfive\\nsix\\n"));
+                    () -> driver.get(key)
+                            .contains("one, by the second\\none, by the first\\ntwo\\nthree"
+                                    + "\\nfour\\nfive\\nsix\\n"));
             driver.await("the first sees them", () -> shown(first).endsWith("six\n"));
             driver.robot().interact(() -> elsewhere.close(() -> {}));
         }
@@ -259,11 +254,10 @@ abstract class Scenarios {
     private void editList(Workspace page, String draft) {
         driver.robot().interact(() -> page.keys().reveal(KeyPaths.normalize("/shared/list")));
         driver.await("the value", () -> shown(page).endsWith("five\n"));
-        driver.robot()
-                .interact(() -> {
-                    page.run(AppCommand.EDIT);
-                    page.editor().type(draft);
-                });
+        driver.robot().interact(() -> {
+            page.run(AppCommand.EDIT);
+            page.editor().type(draft);
+        });
     }
 
     @Test
@@ -279,17 +273,13 @@ abstract class Scenarios {
             driver.await("the dialog", () -> driver.hasFocus("#new-path"));
             driver.type("typed");
             for (Settings.Appearance next :
-                    List.of(
-                            Settings.Appearance.DARK,
-                            Settings.Appearance.LIGHT,
-                            Settings.Appearance.DARK)) {
+                    List.of(Settings.Appearance.DARK, Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
                 appearance(next);
                 assertThat(windows()).as("windows").isEqualTo(2);
                 assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows))
                         .as("in %s", next)
                         .isEmpty();
-                assertThat(FxExtension.onFx(LayoutCheck::isDark))
-                        .isEqualTo(next == Settings.Appearance.DARK);
+                assertThat(FxExtension.onFx(LayoutCheck::isDark)).isEqualTo(next == Settings.Appearance.DARK);
             }
             assertThat(driver.hasFocus("#new-path")).as("the focus").isTrue();
             TextInputControl path = driver.robot().lookup("#new-path").query();
@@ -331,11 +321,9 @@ abstract class Scenarios {
     }
 
     private int windows() {
-        return FxExtension.onFx(() ->
-                (int)
-                        Window.getWindows().stream()
-                                .filter(window -> window instanceof Stage)
-                                .count());
+        return FxExtension.onFx(() -> (int) Window.getWindows().stream()
+                .filter(window -> window instanceof Stage)
+                .count());
     }
 
     private boolean shownInTree(String name) {
@@ -356,12 +344,11 @@ abstract class Scenarios {
     }
 
     private static String shown(Workspace page) {
-        return FxExtension.onFx(() ->
-                page.editor()
-                        .stateProperty()
-                        .get()
-                        .shown()
-                        .flatMap(node -> node.value())
-                        .orElse(""));
+        return FxExtension.onFx(() -> page.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .flatMap(node -> node.value())
+                .orElse(""));
     }
 }

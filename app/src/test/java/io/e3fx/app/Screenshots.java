@@ -48,8 +48,7 @@ final class Screenshots {
 
     /** Opens a menu for each picture: one that is open keeps the colours that it was opened with. */
     void take(String name, Runnable open) throws Exception {
-        for (Settings.Appearance appearance :
-                List.of(Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
+        for (Settings.Appearance appearance : List.of(Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
             robot.interact(() -> wiring.theme().appearanceProperty().set(appearance));
             robot.interact(this::centerDialogs);
             robot.interact(open);
@@ -92,12 +91,11 @@ final class Screenshots {
 
     /** The edge that a window manager would draw, as far as it is on the screen. */
     private static void frame(WritableImage image, Rectangle2D bounds) {
-        Rectangle2D outer =
-                new Rectangle2D(
-                        bounds.getMinX() - EDGE,
-                        bounds.getMinY() - EDGE,
-                        bounds.getWidth() + 2 * EDGE,
-                        bounds.getHeight() + 2 * EDGE);
+        Rectangle2D outer = new Rectangle2D(
+                bounds.getMinX() - EDGE,
+                bounds.getMinY() - EDGE,
+                bounds.getWidth() + 2 * EDGE,
+                bounds.getHeight() + 2 * EDGE);
         for (int y = 0; y < image.getHeight(); y++) {
             for (int x = 0; x < image.getWidth(); x++) {
                 if (outer.contains(x, y) && !bounds.contains(x, y)) {
@@ -116,10 +114,9 @@ final class Screenshots {
 
     /** The main window and its dialogs. */
     static List<Stage> windows() {
-        return FxExtension.onFx(() ->
-                Window.getWindows().stream()
-                        .filter(window -> window instanceof Stage)
-                        .map(window -> (Stage) window)
-                        .toList());
+        return FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(window -> window instanceof Stage)
+                .map(window -> (Stage) window)
+                .toList());
     }
 }

@@ -59,7 +59,8 @@ class SearchIT {
     private static final Duration STOP = Duration.ofMillis(500);
     private static final Duration ALL = Duration.ofMinutes(2);
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Wiring wiring;
     private Driver driver;
@@ -67,20 +68,15 @@ class SearchIT {
 
     @Start
     void start(Stage stage) throws IOException {
-        wiring =
-                new Wiring(
-                        stage,
-                        Optional.of(Files.createTempDirectory(home, "app")),
-                        Settings.defaults());
+        wiring = new Wiring(stage, Optional.of(Files.createTempDirectory(home, "app")), Settings.defaults());
         wiring.window().show();
     }
 
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
         driver = new Driver(robot, wiring);
-        member =
-                OneMember.ofOursWithHeap(Files.createTempDirectory(home, "member"), HEAP_MIB)
-                        .awaitServing();
+        member = OneMember.ofOursWithHeap(Files.createTempDirectory(home, "member"), HEAP_MIB)
+                .awaitServing();
     }
 
     @AfterEach
@@ -91,12 +87,10 @@ class SearchIT {
 
     @Test
     void aMillionKeysOfTheV3Api() throws Exception {
-        try (V3Client client =
-                new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults())) {
-            write(
-                    IntStream.range(0, DIRECTORIES * KEYS_OF_V3 / BATCH)
-                            .<Callable<Object>>mapToObj(batch -> () -> client.send(puts(batch)))
-                            .toList());
+        try (V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults())) {
+            write(IntStream.range(0, DIRECTORIES * KEYS_OF_V3 / BATCH)
+                    .<Callable<Object>>mapToObj(batch -> () -> client.send(puts(batch)))
+                    .toList());
         }
         find(ApiVersion.V3, KEYS_OF_V3);
     }
@@ -104,23 +98,18 @@ class SearchIT {
     @Test
     void aHundredThousandKeysOfTheV2Api() throws Exception {
         try (V2Client client = new V2Client(Endpoint.parseList(member.url()))) {
-            write(
-                    IntStream.range(0, DIRECTORIES * KEYS_OF_V2)
-                            .<Callable<Object>>mapToObj(number ->
-                                    () ->
-                                            client.write(
-                                                    new Write.Set(
-                                                            key(number, KEYS_OF_V2),
-                                                            value(number),
-                                                            Ttl.NONE)))
-                            .toList());
+            write(IntStream.range(0, DIRECTORIES * KEYS_OF_V2)
+                    .<Callable<Object>>mapToObj(number ->
+                            () -> client.write(new Write.Set(key(number, KEYS_OF_V2), value(number), Ttl.NONE)))
+                    .toList());
         }
         find(ApiVersion.V2, KEYS_OF_V2);
     }
 
     private void find(ApiVersion api, int keys) {
         int all = DIRECTORIES * keys;
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
         driver.await("the directories", () -> driver.isInTree("/d0999"));
@@ -132,22 +121,24 @@ class SearchIT {
         driver.press(KeyCode.ENTER);
         driver.await("the first hit", FIRST_HIT, () -> !hits().isEmpty());
         Duration first = Duration.ofNanos(System.nanoTime() - began);
-        assertThat(driver.isUsable("#search-stop")).as("the rest is still looked at").isTrue();
+        assertThat(driver.isUsable("#search-stop"))
+                .as("the rest is still looked at")
+                .isTrue();
         driver.await("all was looked at", ALL, () -> driver.isUsable("#search-start"));
         Duration whole = Duration.ofNanos(System.nanoTime() - began);
         System.out.printf(
                 "%,d keys of %s: first hit after %d ms, all after %.1f s%n",
                 all, api, first.toMillis(), whole.toMillis() / 1e3);
-        int found =
-                (int) IntStream.range(0, all).filter(n -> value(n).contains("value 42")).count();
+        int found = (int) IntStream.range(0, all)
+                .filter(n -> value(n).contains("value 42"))
+                .count();
         driver.await("all are listed", () -> hits().size() == Math.min(found, 10_000));
 
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup("#search-words")
-                                .queryTextInputControl()
-                                .setText("nowhere"));
+                .interact(() -> driver.robot()
+                        .lookup("#search-words")
+                        .queryTextInputControl()
+                        .setText("nowhere"));
         driver.press(KeyCode.ENTER);
         driver.await("it is under way", () -> driver.isUsable("#search-stop"));
         driver.press(KeyCode.ESCAPE);
@@ -156,11 +147,10 @@ class SearchIT {
 
         String last = key(all - 1, keys);
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup("#search-words")
-                                .queryTextInputControl()
-                                .setText(last));
+                .interact(() -> driver.robot()
+                        .lookup("#search-words")
+                        .queryTextInputControl()
+                        .setText(last));
         driver.press(KeyCode.ENTER);
         driver.await("the last key", ALL, () -> hits().size() == 1);
         driver.robot().clickOn(driver.label(last));
@@ -177,8 +167,7 @@ class SearchIT {
                 () -> driver.robot().lookup("#search-status").queryLabeled().getText());
     }
 
-    private static void write(List<Callable<Object>> writes)
-            throws InterruptedException, ExecutionException {
+    private static void write(List<Callable<Object>> writes) throws InterruptedException, ExecutionException {
         try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
             for (Future<Object> write : writers.invokeAll(writes)) {
                 write.get();
@@ -190,14 +179,10 @@ class SearchIT {
         return RawRequest.parse(
                 "POST",
                 "/v3/kv/txn",
-                Optional.of(
-                        IntStream.range(batch * BATCH, (batch + 1) * BATCH)
-                                .mapToObj(number ->
-                                        "{\"requestPut\":{\"key\":\"%s\",\"value\":\"%s\"}}"
-                                                .formatted(
-                                                        V3Curl.base64(key(number, KEYS_OF_V3)),
-                                                        V3Curl.base64(value(number))))
-                                .collect(Collectors.joining(",", "{\"success\":[", "]}"))));
+                Optional.of(IntStream.range(batch * BATCH, (batch + 1) * BATCH)
+                        .mapToObj(number -> "{\"requestPut\":{\"key\":\"%s\",\"value\":\"%s\"}}"
+                                .formatted(V3Curl.base64(key(number, KEYS_OF_V3)), V3Curl.base64(value(number))))
+                        .collect(Collectors.joining(",", "{\"success\":[", "]}"))));
     }
 
     private static String key(int number, int keys) {

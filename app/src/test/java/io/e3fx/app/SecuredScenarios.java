@@ -31,7 +31,8 @@ import org.testfx.api.FxRobot;
 @ExtendWith(FxExtension.class)
 abstract class SecuredScenarios {
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Path folder;
     private Wiring wiring;
@@ -66,7 +67,8 @@ abstract class SecuredScenarios {
         start(Optional.of(certificates));
         for (String option : List.of("cacert=ca.crt", "cert=client.crt", "key=client.key")) {
             String[] parts = option.split("=");
-            curlOptions.addAll(List.of("--" + parts[0], certificates.file(parts[1]).toString()));
+            curlOptions.addAll(
+                    List.of("--" + parts[0], certificates.file(parts[1]).toString()));
         }
         put("/registry/pods/default/web", "a pod");
         showDialog();
@@ -109,7 +111,8 @@ abstract class SecuredScenarios {
         FxRobot robot = driver.robot();
         robot.interact(() -> {
             Optional<Path> left = Optional.of(folder);
-            wiring = new Wiring(new Stage(), left, Wiring.settingsFile(left).load().settings());
+            wiring = new Wiring(
+                    new Stage(), left, Wiring.settingsFile(left).load().settings());
             wiring.window().show();
         });
         driver = new Driver(robot, wiring);
@@ -202,13 +205,7 @@ abstract class SecuredScenarios {
         driver.click("#dialog-action");
         driver.await(
                 "her tab",
-                () ->
-                        driver.workspace()
-                                .cluster()
-                                .session()
-                                .accounts()
-                                .user()
-                                .equals(Optional.of("ann")));
+                () -> driver.workspace().cluster().session().accounts().user().equals(Optional.of("ann")));
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
         driver.reveal("/team/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));
@@ -241,8 +238,10 @@ abstract class SecuredScenarios {
     private void enter(String field, String text) {
         driver.tabTo(field);
         driver.robot()
-                .interact(() ->
-                        driver.robot().lookup(field).queryAs(TextInputControl.class).setText(text));
+                .interact(() -> driver.robot()
+                        .lookup(field)
+                        .queryAs(TextInputControl.class)
+                        .setText(text));
     }
 
     /** By the menu's command: what is said on top of the page may still move the button. */

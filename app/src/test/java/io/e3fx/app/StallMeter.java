@@ -140,8 +140,7 @@ public final class StallMeter {
             place--;
         }
         long percentileNanos = Math.min((place + 1) * CLASS_NANOS, longestNanos);
-        return new Stalls(
-                samples, Duration.ofNanos(longestNanos), Duration.ofNanos(percentileNanos), where);
+        return new Stalls(samples, Duration.ofNanos(longestNanos), Duration.ofNanos(percentileNanos), where);
     }
 
     private static String text(StackTraceElement[] frames) {

@@ -26,8 +26,7 @@ class StallMeterTest {
         stalled.await();
         Stalls stalls = meter.stop();
 
-        assertThat(stalls.longest())
-                .isBetween(STALL.dividedBy(2), STALL.plus(Duration.ofSeconds(5)));
+        assertThat(stalls.longest()).isBetween(STALL.dividedBy(2), STALL.plus(Duration.ofSeconds(5)));
         // One stall of 200 ms is more than a thousandth of the time.
         assertThat(stalls.percentile999()).isGreaterThan(STALL.dividedBy(2));
         assertThat(stalls.samples()).isGreaterThanOrEqualTo(STALL.toMillis() / 2);

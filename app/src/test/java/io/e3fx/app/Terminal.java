@@ -23,25 +23,23 @@ final class Terminal implements AutoCloseable {
 
     Terminal(Path folder) throws IOException {
         errors = folder.resolve("errors");
-        ProcessBuilder builder =
-                new ProcessBuilder("unshare", "-Urn", "bash", "--norc")
-                        .directory(folder.toFile())
-                        .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
+        ProcessBuilder builder = new ProcessBuilder("unshare", "-Urn", "bash", "--norc")
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         String java = System.getProperty("java.home");
         String home = folder.resolve("home").toString();
         builder.environment()
-                .putAll(
-                        Map.of(
-                                "PATH",
-                                java + "/bin:" + System.getenv("PATH"),
-                                "JAVA_HOME",
-                                java,
-                                "E3FX_HOME",
-                                home,
-                                "DISPLAY",
-                                "in memory",
-                                "JAVA_TOOL_OPTIONS",
-                                "-Dglass.platform=Headless -Dprism.order=sw -De3fx.home=" + home));
+                .putAll(Map.of(
+                        "PATH",
+                        java + "/bin:" + System.getenv("PATH"),
+                        "JAVA_HOME",
+                        java,
+                        "E3FX_HOME",
+                        home,
+                        "DISPLAY",
+                        "in memory",
+                        "JAVA_TOOL_OPTIONS",
+                        "-Dglass.platform=Headless -Dprism.order=sw -De3fx.home=" + home));
         bash = builder.start();
         keyboard = bash.outputWriter();
         screen = bash.inputReader();
@@ -50,7 +48,10 @@ final class Terminal implements AutoCloseable {
 
     /** Whether users may have networks of their own here. */
     static boolean isPossible() throws IOException, InterruptedException {
-        return new ProcessBuilder("unshare", "-Urn", "sh", "-c", NETWORK).start().waitFor() == 0;
+        return new ProcessBuilder("unshare", "-Urn", "sh", "-c", NETWORK)
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     /** Types a line and waits for its end. */

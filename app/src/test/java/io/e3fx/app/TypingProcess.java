@@ -36,12 +36,11 @@ public final class TypingProcess {
     }
 
     public static void main(String[] arguments) {
-        Platform.startup(() ->
-                new TypingProcess(
-                        arguments[0],
-                        Path.of(arguments[1]),
-                        arguments[2],
-                        arguments.length > 3 ? Optional.of(arguments[3]) : Optional.empty()));
+        Platform.startup(() -> new TypingProcess(
+                arguments[0],
+                Path.of(arguments[1]),
+                arguments[2],
+                arguments.length > 3 ? Optional.of(arguments[3]) : Optional.empty()));
     }
 
     private void look() {

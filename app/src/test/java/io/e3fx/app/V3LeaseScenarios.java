@@ -36,7 +36,8 @@ import org.testfx.api.FxRobot;
 @ExtendWith(FxExtension.class)
 abstract class V3LeaseScenarios {
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     Path folder;
     private Wiring wiring;
@@ -99,10 +100,7 @@ abstract class V3LeaseScenarios {
     @Test
     void whatEndsSoonIsExtendedOrKept() {
         for (String time : List.of("900", "300")) {
-            assertThat(
-                            curl().ask(
-                                            "lease/grant",
-                                            "{\"ID\":\"%s\",\"TTL\":\"%s\"}".formatted(time, time)))
+            assertThat(curl().ask("lease/grant", "{\"ID\":\"%s\",\"TTL\":\"%s\"}".formatted(time, time)))
                     .contains("TTL");
             putOn(Long.toHexString(Long.parseLong(time)), "/session/" + time);
         }
@@ -134,16 +132,12 @@ abstract class V3LeaseScenarios {
     /** There are {@code /session/900} and {@code /session/300}, which end after so many seconds. */
     final void extendAndKeepWhatEnds(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));
-        driver.await(
-                "the next end first",
-                () -> ending().equals(List.of("/session/300", "/session/900")));
+        driver.await("the next end first", () -> ending().equals(List.of("/session/300", "/session/900")));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.robot().clickOn(driver.label("/session/300"));
         driver.click("#search-extend");
         confirm.run();
-        driver.await(
-                "it has an hour more",
-                () -> ending().equals(List.of("/session/900", "/session/300")));
+        driver.await("it has an hour more", () -> ending().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
         confirm.run();
         driver.await("it has no end any more", () -> ending().equals(List.of("/session/900")));
@@ -154,16 +148,16 @@ abstract class V3LeaseScenarios {
     @Test
     @Tag("long")
     void aLeaseIsRevokedWithTheKeysThatWereShownAndNoOthers() {
-        open(
-                ClusterAccess.of(Endpoint.parseList(member.url()))
-                        .with(ApiVersion.V3)
-                        .with(WriteCaution.PRODUCTION));
+        open(ClusterAccess.of(Endpoint.parseList(member.url()))
+                .with(ApiVersion.V3)
+                .with(WriteCaution.PRODUCTION));
         driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
         driver.await("the pane", () -> driver.hasFocus("#leases-time"));
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.await("granted", () -> driver.isUsable("#leases-revoke"));
-        String id = FxExtension.onFx(() -> leases().getSelectionModel().getSelectedItem().name());
+        String id = FxExtension.onFx(
+                () -> leases().getSelectionModel().getSelectedItem().name());
         putOn(id, "/session/one");
         driver.await("its key", () -> leaseKeys().equals(List.of("/session/one")));
         driver.robot().clickOn("/session/one");
@@ -201,7 +195,8 @@ abstract class V3LeaseScenarios {
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.await("granted", () -> driver.isUsable("#leases-revoke"));
-        String id = FxExtension.onFx(() -> leases().getSelectionModel().getSelectedItem().name());
+        String id = FxExtension.onFx(
+                () -> leases().getSelectionModel().getSelectedItem().name());
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.await("the dialog", () -> driver.hasFocus("#new-path"));
         driver.type("session/new");
@@ -215,8 +210,7 @@ abstract class V3LeaseScenarios {
         driver.click("#ttl-typed");
         driver.type(id);
         driver.press(KeyCode.ENTER);
-        driver.await(
-                "on it, too", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
+        driver.await("on it, too", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
         driver.await("its time", () -> timeLeft().matches("\\d+ min.*"));
     }
 
@@ -251,29 +245,24 @@ abstract class V3LeaseScenarios {
     }
 
     private List<String> ending() {
-        return FxExtension.onFx(() ->
-                driver.robot().lookup("#search-table").<Hit>queryTableView().getItems().stream()
-                        .map(Hit::key)
-                        .toList());
+        return FxExtension.onFx(() -> driver.robot().lookup("#search-table").<Hit>queryTableView().getItems().stream()
+                .map(Hit::key)
+                .toList());
     }
 
     private void putOn(String lease, String key) {
         ask(
                 "put",
                 "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}"
-                        .formatted(
-                                V3Curl.base64(key),
-                                V3Curl.base64("held"),
-                                Long.parseUnsignedLong(lease, 16)));
+                        .formatted(V3Curl.base64(key), V3Curl.base64("held"), Long.parseUnsignedLong(lease, 16)));
     }
 
     private String timeLeft() {
-        return FxExtension.onFx(() ->
-                driver.robot()
-                        .lookup("#ttl")
-                        .tryQueryAs(Labeled.class)
-                        .map(Labeled::getText)
-                        .orElse(""));
+        return FxExtension.onFx(() -> driver.robot()
+                .lookup("#ttl")
+                .tryQueryAs(Labeled.class)
+                .map(Labeled::getText)
+                .orElse(""));
     }
 
     private TableView<Lease> leases() {
@@ -281,8 +270,7 @@ abstract class V3LeaseScenarios {
     }
 
     private List<String> leaseKeys() {
-        return FxExtension.onFx(() ->
-                List.copyOf(
-                        driver.robot().lookup("#leases-keys").<String>queryListView().getItems()));
+        return FxExtension.onFx(() -> List.copyOf(
+                driver.robot().lookup("#leases-keys").<String>queryListView().getItems()));
     }
 }

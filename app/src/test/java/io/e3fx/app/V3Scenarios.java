@@ -84,19 +84,17 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.click("#connect-options");
         driver.await("the dialog", () -> driver.count("#connect-separator") == 1);
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup("#connect-separator")
-                                .<Character>queryComboBox()
-                                .setValue(':'));
+                .interact(() -> driver.robot()
+                        .lookup("#connect-separator")
+                        .<Character>queryComboBox()
+                        .setValue(':'));
         driver.click("#connect-start");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.robot()
-                .interact(() ->
-                        driver.robot()
-                                .lookup(".connect-dialog #address")
-                                .queryTextInputControl()
-                                .setText(member.url()));
+                .interact(() -> driver.robot()
+                        .lookup(".connect-dialog #address")
+                        .queryTextInputControl()
+                        .setText(member.url()));
         driver.click("#dialog-action");
         driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
         driver.await("the tree", () -> driver.isInTree(KeyNames.path("app", ':')));
@@ -144,8 +142,7 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         put("/old/b/c", "2");
         ask(
                 "deleterange",
-                "{\"key\":\"%s\",\"range_end\":\"%s\"}"
-                        .formatted(V3Curl.base64("/old/"), V3Curl.base64("/old0")));
+                "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(V3Curl.base64("/old/"), V3Curl.base64("/old0")));
         connect();
         driver.reveal("/app/greeting");
         driver.await("the value", () -> driver.value().startsWith("second"));
@@ -164,8 +161,7 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.await("both keys", () -> driver.showsPartly("2 keys (2 bytes) will be restored"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
-        driver.await(
-                "the folder is back", () -> get("/old/a").equals("1") && driver.isInTree("/old/b"));
+        driver.await("the folder is back", () -> get("/old/a").equals("1") && driver.isInTree("/old/b"));
         assertThat(get("/old/b/c")).isEqualTo("2");
         driver.click("#toast-action");
         driver.await("all of it is undone", () -> !driver.isInTree("/old"));
@@ -183,11 +179,7 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.ENTER);
         driver.await("done", () -> driver.showsPartly("compacted up to revision 3"));
-        assertThat(
-                        ask(
-                                "range",
-                                "{\"key\":\"%s\",\"revision\":\"2\"}"
-                                        .formatted(V3Curl.base64("/app/greeting"))))
+        assertThat(ask("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
                 .contains("compacted");
         driver.click("#maintenance-DEFRAGMENT");
         driver.click("#dialog-action");
@@ -228,12 +220,8 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         ask("deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/app/greeting")));
         driver.await(
                 "what happens",
-                () ->
-                        events().equals(
-                                        List.of(
-                                                "DELETED /app/greeting",
-                                                "CREATED /app/in/new",
-                                                "CHANGED /app/greeting")));
+                () -> events().equals(
+                                List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("this window")).isFalse();
         driver.workspace().cluster().access().create("/app/mine", "1", Ttl.NONE);
         driver.await("one's own", () -> driver.shows("this window"));
@@ -264,7 +252,9 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.await("another tab", () -> !driver.hasWorkspace());
         put("/app/greeting", "theirs");
         driver.await("the notice", () -> driver.showsPartly("/app/greeting to \u201ctheirs\u201d"));
-        assertThat(driver.showsPartly("more change")).as("one's own is not told").isFalse();
+        assertThat(driver.showsPartly("more change"))
+                .as("one's own is not told")
+                .isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#notice");
         driver.await("what it was and is", () -> driver.isUsable("#difference"));
@@ -274,12 +264,7 @@ abstract class V3Scenarios extends V3LeaseScenarios {
 
     /** What is listed, the newest first. */
     final List<String> events() {
-        return driver
-                .robot()
-                .lookup("#events-table")
-                .<SeenEvent>queryTableView()
-                .getItems()
-                .stream()
+        return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
                 .map(seen -> seen.kind() + " " + seen.event().node().key())
                 .toList();
     }
@@ -294,9 +279,8 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await(
                 "made",
-                () ->
-                        ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("plain")))
-                                .contains("\"kvs\""));
+                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("plain")))
+                        .contains("\"kvs\""));
     }
 
     @Test
@@ -313,9 +297,8 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         driver.click("#save");
         driver.await(
                 "saved",
-                () ->
-                        ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes")))
-                                .contains("/wD+YQo="));
+                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes")))
+                        .contains("/wD+YQo="));
     }
 
     @Test
@@ -346,9 +329,8 @@ abstract class V3Scenarios extends V3LeaseScenarios {
     }
 
     private List<String> goToNames() {
-        return FxExtension.onFx(() ->
-                List.copyOf(
-                        driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
+        return FxExtension.onFx(() -> List.copyOf(
+                driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
     }
 
     @Test
@@ -364,14 +346,10 @@ abstract class V3Scenarios extends V3LeaseScenarios {
         Session session = driver.workspace().cluster().session();
         assertThat(session.keys().write(new Write.Set("/registry/x", "1", Ttl.NONE)))
                 .isInstanceOf(WriteResult.NotDone.class);
-        RawRequest raw =
-                RawRequest.parse(
-                        "POST",
-                        "/v3/kv/deleterange",
-                        Optional.of(
-                                "{\"key\":\""
-                                        + V3Curl.base64("/registry/pods/default/web")
-                                        + "\"}"));
+        RawRequest raw = RawRequest.parse(
+                "POST",
+                "/v3/kv/deleterange",
+                Optional.of("{\"key\":\"" + V3Curl.base64("/registry/pods/default/web") + "\"}"));
         assertThat(session.run(raw)).isInstanceOf(RunResult.NotAnswered.class);
         assertThat(get("/registry/pods/default/web")).isEqualTo("a pod");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -383,14 +361,12 @@ abstract class V3Scenarios extends V3LeaseScenarios {
     }
 
     @Test
-    void whereOthersDependOnTheClusterAWordIsTypedBeforeADirectoryOrTheHistoryGoes()
-            throws Exception {
+    void whereOthersDependOnTheClusterAWordIsTypedBeforeADirectoryOrTheHistoryGoes() throws Exception {
         put("/app/one", "1");
         put("/app/two", "2");
-        open(
-                ClusterAccess.of(Endpoint.parseList(member.url()))
-                        .with(ApiVersion.V3)
-                        .with(WriteCaution.PRODUCTION));
+        open(ClusterAccess.of(Endpoint.parseList(member.url()))
+                .with(ApiVersion.V3)
+                .with(WriteCaution.PRODUCTION));
         driver.await("the mark", () -> driver.count("#production-mark") == 1);
         driver.reveal("/app");
         driver.await("the directory", () -> driver.isInTree("/app/one"));

@@ -50,7 +50,8 @@ class WindowBenchmark {
     /** Enough to keep a member busy with its group commits. */
     private static final int WRITERS = 32;
 
-    @TempDir static Path home;
+    @TempDir
+    static Path home;
 
     private Wiring wiring;
     private Driver driver;
@@ -60,11 +61,7 @@ class WindowBenchmark {
 
     @Start
     void start(Stage stage) throws IOException {
-        wiring =
-                new Wiring(
-                        stage,
-                        Optional.of(Files.createTempDirectory(home, "app")),
-                        Settings.defaults());
+        wiring = new Wiring(stage, Optional.of(Files.createTempDirectory(home, "app")), Settings.defaults());
         wiring.window().show();
     }
 
@@ -101,7 +98,8 @@ class WindowBenchmark {
         write(KEYS, Integer.MAX_VALUE);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", LONG, () -> driver.shows("Live"));
         print("the window on a member, until it is followed", meter.stop());
@@ -117,8 +115,7 @@ class WindowBenchmark {
                 "%,d keys in %d directories, read in %.1f s"
                         .formatted(KEYS, directories.size(), (System.nanoTime() - began) / 1e9),
                 reading);
-        System.out.printf(
-                "  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
+        System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
         meter = StallMeter.start();
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
@@ -151,8 +148,7 @@ class WindowBenchmark {
         client.write(new Write.Set(key(KEYS / 2), last, Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
-        System.out.printf(
-                "  the last change is seen after %.0f ms%n", (System.nanoTime() - began) / 1e6);
+        System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - began) / 1e6);
     }
 
     private String key(int number) {
@@ -161,13 +157,12 @@ class WindowBenchmark {
 
     private boolean isRead() {
         return directories.stream()
-                .allMatch(directory ->
-                        driver.workspace()
-                                .keys()
-                                .treeProperty()
-                                .get()
-                                .directory(directory)
-                                .isPresent());
+                .allMatch(directory -> driver.workspace()
+                        .keys()
+                        .treeProperty()
+                        .get()
+                        .directory(directory)
+                        .isPresent());
     }
 
     private String value() {
@@ -195,9 +190,7 @@ class WindowBenchmark {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int writer = 0; writer < WRITERS; writer++) {
                 writers.execute(() -> {
-                    for (int number = next.getAndIncrement();
-                            number < count;
-                            number = next.getAndIncrement()) {
+                    for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
                         long due = began + (long) (number * 1e9 / perSecond);
                         LockSupport.parkNanos(due - System.nanoTime());
                         if (!set(number)) {

@@ -41,7 +41,8 @@ class WindowOnDisplay {
 
     private static final int STEPS = 12;
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private Wiring wiring;
     private Driver driver;
@@ -81,7 +82,8 @@ class WindowOnDisplay {
         driver.await(
                 "the clipboard",
                 () -> "the value".equals(Clipboard.getSystemClipboard().getString()));
-        assertThat(driver.showsPartly("copied") || driver.count(".notification") > 0).isTrue();
+        assertThat(driver.showsPartly("copied") || driver.count(".notification") > 0)
+                .isTrue();
     }
 
     @Test
@@ -131,12 +133,11 @@ class WindowOnDisplay {
     @Test
     void nothingOfAMenusWindowIsTransparent() {
         driver.robot().clickOn("File");
-        ContextMenu menu =
-                Window.getWindows().stream()
-                        .filter(ContextMenu.class::isInstance)
-                        .map(ContextMenu.class::cast)
-                        .findFirst()
-                        .orElseThrow();
+        ContextMenu menu = Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .map(ContextMenu.class::cast)
+                .findFirst()
+                .orElseThrow();
         assertThat(menu.getScene().lookup(".context-menu").getLayoutBounds().getWidth())
                 .isEqualTo(menu.getScene().getWidth());
     }

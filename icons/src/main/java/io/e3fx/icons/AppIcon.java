@@ -36,7 +36,6 @@ public final class AppIcon {
 
     static InputStream open(int sizePixels) {
         return Objects.requireNonNull(
-                AppIcon.class.getResourceAsStream("e3fx-" + sizePixels + ".png"),
-                () -> "no icon of " + sizePixels);
+                AppIcon.class.getResourceAsStream("e3fx-" + sizePixels + ".png"), () -> "no icon of " + sizePixels);
     }
 }

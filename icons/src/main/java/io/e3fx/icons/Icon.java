@@ -7,9 +7,7 @@ package io.e3fx.icons;
 public enum Icon {
     /** The product: a spine with three arms, the topmost node lit. */
     MARK(
-            "M4.5 5v14M4.5 5H13M4.5 12h9M4.5 19h9"
-                    + Path.circle(16.5, 12, 2)
-                    + Path.circle(16.5, 19, 2),
+            "M4.5 5v14M4.5 5H13M4.5 12h9M4.5 19h9" + Path.circle(16.5, 12, 2) + Path.circle(16.5, 19, 2),
             Path.circle(16.5, 5, 3)),
     /** The leader: a crown. */
     LEADER("M4 8l4 4 4-7 4 7 4-4-2 10H6z", "M6 17.5h12v2.5H6z"),
@@ -20,9 +18,7 @@ public enum Icon {
     /** A member that is starting: a ring that is not closed yet. */
     STARTING("M12 3a9 9 0 1 1-8.5 6", Path.circle(6, 5.4, 1.5)),
     /** A frozen member: a snowflake. */
-    PAUSED(
-            "M12 3v18M4.2 7.5l15.6 9M19.8 7.5l-15.6 9M9.5 4.5L12 7l2.5-2.5M9.5 19.5L12 17l2.5 2.5",
-            ""),
+    PAUSED("M12 3v18M4.2 7.5l15.6 9M19.8 7.5l-15.6 9M9.5 4.5L12 7l2.5-2.5M9.5 19.5L12 17l2.5 2.5", ""),
     /** A key. */
     KEY(Path.circle(8, 16, 4.5) + "M11.2 12.8L20 4M16 8l3 3M13.5 10.5l2 2", ""),
     /** A closed directory. */
@@ -30,21 +26,15 @@ public enum Icon {
             "M3 6.5a1.5 1.5 0 0 1 1.5-1.5H9l2.5 3h8a1.5 1.5 0 0 1 1.5 1.5v8a1.5 1.5 0 0 1-1.5 1.5h-15A1.5 1.5 0 0 1 3 17.5z",
             ""),
     /** An open directory. */
-    DIRECTORY_OPEN(
-            "M3.5 19V6.5A1.5 1.5 0 0 1 5 5h4.2l2.5 3H18a1.5 1.5 0 0 1 1.5 1.5V11M3.5 19L6.5 11H22l-3 8z",
-            ""),
+    DIRECTORY_OPEN("M3.5 19V6.5A1.5 1.5 0 0 1 5 5h4.2l2.5 3H18a1.5 1.5 0 0 1 1.5 1.5V11M3.5 19L6.5 11H22l-3 8z", ""),
     /** Time to live: a clock. */
     CLOCK(Path.circle(12, 12, 9) + "M12 7v5l3.5 2", ""),
     /** A hidden key: an eye, crossed. */
-    HIDDEN(
-            "M3 12c2.4-4 5.4-6 9-6s6.6 2 9 6c-2.4 4-5.4 6-9 6s-6.6-2-9-6zM5 20L19 4",
-            Path.circle(12, 12, 2.4)),
+    HIDDEN("M3 12c2.4-4 5.4-6 9-6s6.6 2 9 6c-2.4 4-5.4 6-9 6s-6.6-2-9-6zM5 20L19 4", Path.circle(12, 12, 2.4)),
     /** What is seen is live: a lit dot in a ring. */
     LIVE(Path.circle(12, 12, 8.5), Path.circle(12, 12, 4.5)),
     /** What is seen is out of date: a broken ring around an empty middle. */
-    STALE(
-            "M8.8 4.1A8.5 8.5 0 0 1 19.9 15.2M15.2 19.9A8.5 8.5 0 0 1 4.1 8.8",
-            Path.circle(12, 12, 2)),
+    STALE("M8.8 4.1A8.5 8.5 0 0 1 19.9 15.2M15.2 19.9A8.5 8.5 0 0 1 4.1 8.8", Path.circle(12, 12, 2)),
     /** Start. */
     START("", "M7 4.2c0-1 1-1.5 1.8-1l11.2 7.8c.8.5.8 1.5 0 2L8.8 20.8c-.8.5-1.8 0-1.8-1z"),
     /** Stop. */
@@ -71,10 +61,7 @@ public enum Icon {
                     + "M10.5 8.8L6.8 15M13.5 8.8l3.7 6.2M8.2 17.5h7.6",
             ""),
     /** Users: one in front of another. */
-    USERS(
-            Path.circle(9, 8, 4)
-                    + "M2.5 20a6.5 6.5 0 0 1 13 0M15.5 4.5a4 4 0 0 1 0 7M18.5 14.5a6.5 6.5 0 0 1 3 5.5",
-            ""),
+    USERS(Path.circle(9, 8, 4) + "M2.5 20a6.5 6.5 0 0 1 13 0M15.5 4.5a4 4 0 0 1 0 7M18.5 14.5a6.5 6.5 0 0 1 3 5.5", ""),
     /** Add. */
     ADD("M12 4.5v15M4.5 12h15", ""),
     /** A new key. */
@@ -86,9 +73,7 @@ public enum Icon {
     /** Edit: a pencil. */
     EDIT("M4 20l1-4.5L16 4.5a2 2 0 0 1 2.8 0l.7.7a2 2 0 0 1 0 2.8L8.5 19zM14 6.5l3.5 3.5", ""),
     /** Save: into the store. */
-    SAVE(
-            "M12 3.5v10.5M7.5 10l4.5 4.5 4.5-4.5M4 16v2.5A1.5 1.5 0 0 0 5.5 20h13a1.5 1.5 0 0 0 1.5-1.5V16",
-            ""),
+    SAVE("M12 3.5v10.5M7.5 10l4.5 4.5 4.5-4.5M4 16v2.5A1.5 1.5 0 0 0 5.5 20h13a1.5 1.5 0 0 0 1.5-1.5V16", ""),
     /** Back to what the server has. */
     REVERT("M9 5L4.5 9.5 9 14M4.5 9.5H14a5.25 5.25 0 0 1 0 10.5H9", ""),
     /** Delete: a bin. */
@@ -106,9 +91,7 @@ public enum Icon {
     /** Search. */
     SEARCH(Path.circle(10.5, 10.5, 6.5) + "M15.5 15.5L21 21", ""),
     /** A bookmark: a star. */
-    STAR(
-            "",
-            "M12 3.3L14.4 9.3L20.8 9.7L15.9 13.9L17.5 20.1L12 16.7L6.5 20.1L8.1 13.9L3.2 9.7L9.6 9.3z"),
+    STAR("", "M12 3.3L14.4 9.3L20.8 9.7L15.9 13.9L17.5 20.1L12 16.7L6.5 20.1L8.1 13.9L3.2 9.7L9.6 9.3z"),
     /** A notice when something changes: a bell. */
     BELL("M4.5 17h15L18 14.5V10.5a6 6 0 0 0-12 0V14.5zM10 20.2a2.2 2.2 0 0 0 4 0", ""),
     /** Filter. */
@@ -141,9 +124,7 @@ public enum Icon {
     /** As the system has it: half light, half dark. */
     SYSTEM(Path.circle(12, 12, 9), "M12 4a8 8 0 0 1 0 16z"),
     /** Settings: sliders. */
-    SETTINGS(
-            "M4 7h7M17 7h3M4 17h3M13 17h7" + Path.circle(14, 7, 2.5) + Path.circle(10, 17, 2.5),
-            ""),
+    SETTINGS("M4 7h7M17 7h3M4 17h3M13 17h7" + Path.circle(14, 7, 2.5) + Path.circle(10, 17, 2.5), ""),
     /** To the right. */
     CHEVRON_RIGHT("M9.5 5.5L16 12l-6.5 6.5", ""),
     /** To the left. */
@@ -159,9 +140,7 @@ public enum Icon {
     /** More. */
     MORE("", Path.circle(5, 12, 1.8) + Path.circle(12, 12, 1.8) + Path.circle(19, 12, 1.8)),
     /** Something to read or learn from: an open book. */
-    BOOK(
-            "M12 6.5C10 5 7 4.5 3.5 5v13.5c3.5-.5 6.5 0 8.5 1.5 2-1.5 5-2 8.5-1.5V5C17 4.5 14 5 12 6.5zM12 6.5V20",
-            ""),
+    BOOK("M12 6.5C10 5 7 4.5 3.5 5v13.5c3.5-.5 6.5 0 8.5 1.5 2-1.5 5-2 8.5-1.5V5C17 4.5 14 5 12 6.5zM12 6.5V20", ""),
     /** The first page. */
     HOME("M4 11l8-7 8 7v7.5A1.5 1.5 0 0 1 18.5 20h-13A1.5 1.5 0 0 1 4 18.5zM9.5 20v-6h5v6", "");
 

@@ -20,99 +20,92 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule packagesUseOnlyWhatTheTableAllows =
-            layeredArchitecture()
-                    .consideringOnlyDependenciesInLayers()
-                    .layer("client")
-                    .definedBy("io.e3fx.launcher.client..")
-                    .layer("cluster")
-                    .definedBy("io.e3fx.launcher.cluster..")
-                    .layer("bench")
-                    .definedBy("io.e3fx.launcher.bench..")
-                    .layer("cli")
-                    .definedBy("io.e3fx.launcher.cli..")
-                    .whereLayer("client")
-                    .mayNotAccessAnyLayer()
-                    .whereLayer("cluster")
-                    .mayOnlyAccessLayers("client")
-                    .whereLayer("bench")
-                    .mayOnlyAccessLayers("client")
-                    .whereLayer("cli")
-                    .mayOnlyAccessLayers("cluster", "client", "bench");
+    static final ArchRule packagesUseOnlyWhatTheTableAllows = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("client")
+            .definedBy("io.e3fx.launcher.client..")
+            .layer("cluster")
+            .definedBy("io.e3fx.launcher.cluster..")
+            .layer("bench")
+            .definedBy("io.e3fx.launcher.bench..")
+            .layer("cli")
+            .definedBy("io.e3fx.launcher.cli..")
+            .whereLayer("client")
+            .mayNotAccessAnyLayer()
+            .whereLayer("cluster")
+            .mayOnlyAccessLayers("client")
+            .whereLayer("bench")
+            .mayOnlyAccessLayers("client")
+            .whereLayer("cli")
+            .mayOnlyAccessLayers("cluster", "client", "bench");
 
     @ArchTest
-    static final ArchRule clientsKnowWhatTheyHaveInCommonAndNotEachOther =
-            layeredArchitecture()
-                    .consideringOnlyDependenciesInLayers()
-                    .layer("common")
-                    .definedBy("io.e3fx.launcher.client")
-                    .layer("http")
-                    .definedBy("io.e3fx.launcher.client.http")
-                    .layer("tls")
-                    .definedBy("io.e3fx.launcher.client.tls")
-                    .layer("v2")
-                    .definedBy("io.e3fx.launcher.client.v2")
-                    .layer("v3")
-                    .definedBy("io.e3fx.launcher.client.v3")
-                    .layer("admin")
-                    .definedBy("io.e3fx.launcher.client.admin")
-                    .whereLayer("common")
-                    .mayNotAccessAnyLayer()
-                    .whereLayer("tls")
-                    .mayNotAccessAnyLayer()
-                    .whereLayer("http")
-                    .mayOnlyAccessLayers("common")
-                    .whereLayer("v2")
-                    .mayOnlyAccessLayers("common", "http")
-                    .whereLayer("v3")
-                    .mayOnlyAccessLayers("common", "http")
-                    .whereLayer("admin")
-                    .mayOnlyAccessLayers("common", "http");
+    static final ArchRule clientsKnowWhatTheyHaveInCommonAndNotEachOther = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("common")
+            .definedBy("io.e3fx.launcher.client")
+            .layer("http")
+            .definedBy("io.e3fx.launcher.client.http")
+            .layer("tls")
+            .definedBy("io.e3fx.launcher.client.tls")
+            .layer("v2")
+            .definedBy("io.e3fx.launcher.client.v2")
+            .layer("v3")
+            .definedBy("io.e3fx.launcher.client.v3")
+            .layer("admin")
+            .definedBy("io.e3fx.launcher.client.admin")
+            .whereLayer("common")
+            .mayNotAccessAnyLayer()
+            .whereLayer("tls")
+            .mayNotAccessAnyLayer()
+            .whereLayer("http")
+            .mayOnlyAccessLayers("common")
+            .whereLayer("v2")
+            .mayOnlyAccessLayers("common", "http")
+            .whereLayer("v3")
+            .mayOnlyAccessLayers("common", "http")
+            .whereLayer("admin")
+            .mayOnlyAccessLayers("common", "http");
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
             slices().matching("io.e3fx.launcher.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule nothingKnowsTheNodeOrTheApp =
-            noClasses()
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("io.e3fx.node..", "io.e3fx.app..", "javafx..");
+    static final ArchRule nothingKnowsTheNodeOrTheApp = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.e3fx.node..", "io.e3fx.app..", "javafx..");
 
     @ArchTest
-    static final ArchRule onlyTheCommandLineKnowsPicocli =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("io.e3fx.launcher.cli..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("picocli..");
+    static final ArchRule onlyTheCommandLineKnowsPicocli = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.e3fx.launcher.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("picocli..");
 
     @ArchTest
-    static final ArchRule onlyTheClientSpeaksHttp =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("io.e3fx.launcher.client..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("java.net.http..");
+    static final ArchRule onlyTheClientSpeaksHttp = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.e3fx.launcher.client..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("java.net.http..");
 
     @ArchTest
-    static final ArchRule ctlNeedsOnlyTheClientAndAConsole =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.e3fx.launcher.cli.ctl..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("io.e3fx.launcher.cli", "io.e3fx.launcher.cluster..");
+    static final ArchRule ctlNeedsOnlyTheClientAndAConsole = noClasses()
+            .that()
+            .resideInAPackage("io.e3fx.launcher.cli.ctl..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.e3fx.launcher.cli", "io.e3fx.launcher.cluster..");
 
     @ArchTest
-    static final ArchRule onlyTheConsoleTouchesTheStandardStreams =
-            ArchRuleDefinition.classes()
-                    .that()
-                    .resideOutsideOfPackage("io.e3fx.launcher.cli.terminal..")
-                    .should(notAccessStandardStreams());
+    static final ArchRule onlyTheConsoleTouchesTheStandardStreams = ArchRuleDefinition.classes()
+            .that()
+            .resideOutsideOfPackage("io.e3fx.launcher.cli.terminal..")
+            .should(notAccessStandardStreams());
 
     private static ArchCondition<JavaClass> notAccessStandardStreams() {
         return new ArchCondition<>("not touch System.in, System.out or System.err") {

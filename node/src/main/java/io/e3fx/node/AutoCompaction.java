@@ -35,19 +35,13 @@ final class AutoCompaction {
      * @param nanos of the monotonic clock
      */
     OptionalLong due(long revision, long compactedRevision, long nanos) {
-        oldRevision =
-                switch (retention) {
-                    case Retention.Everything _ -> 0;
-                    case Retention.Revisions(long count) ->
-                            revision - compactedRevision - count > count / SLACK_PART
-                                    ? revision - count
-                                    : compactedRevision;
-                    case Retention.Period(Duration length) ->
-                            newestBefore(length.toNanos(), new Look(nanos, revision));
-                };
-        return oldRevision > Math.max(compactedRevision, 1)
-                ? OptionalLong.of(oldRevision)
-                : OptionalLong.empty();
+        oldRevision = switch (retention) {
+            case Retention.Everything _ -> 0;
+            case Retention.Revisions(long count) ->
+                revision - compactedRevision - count > count / SLACK_PART ? revision - count : compactedRevision;
+            case Retention.Period(Duration length) -> newestBefore(length.toNanos(), new Look(nanos, revision));
+        };
+        return oldRevision > Math.max(compactedRevision, 1) ? OptionalLong.of(oldRevision) : OptionalLong.empty();
     }
 
     /** The newest revision that was there so long ago already, as far as that is known. */

@@ -48,11 +48,10 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     DataFolder.BootstrapResult found(Identity identity) throws IOException {
         MemberId id = identity.memberId();
         Membership founding = identity.founding();
-        List<MemberUrl> others =
-                founding.members().stream()
-                        .filter(member -> !member.id().equals(id))
-                        .flatMap(member -> member.peerUrls().stream())
-                        .toList();
+        List<MemberUrl> others = founding.members().stream()
+                .filter(member -> !member.id().equals(id))
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
         Set<String> here =
                 places(founding.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
         for (ClusterInfo told : ask.apply(others, MOST)) {
@@ -75,11 +74,10 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         }
         if (told.membership().member(id).flatMap(ClusterMember::data).isPresent()
                 || told.met().containsKey(id)) {
-            throw new IOException(
-                    "member "
-                            + id
-                            + " has already been bootstrapped: its votes are in another data directory. Without that it must"
-                            + " not come back: remove the member and add it again");
+            throw new IOException("member "
+                    + id
+                    + " has already been bootstrapped: its votes are in another data directory. Without that it must"
+                    + " not come back: remove the member and add it again");
         }
     }
 
@@ -91,31 +89,25 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
      * @param data of its directory
      * @throws IOException when no member answers, when it was not added, or has started before with another data directory
      */
-    DataFolder.BootstrapResult join(
-            String name, SortedMap<String, List<MemberUrl>> initial, DataId data)
+    DataFolder.BootstrapResult join(String name, SortedMap<String, List<MemberUrl>> initial, DataId data)
             throws IOException {
-        List<MemberUrl> others =
-                initial.entrySet().stream()
-                        .filter(member -> !member.getKey().equals(name))
-                        .flatMap(member -> member.getValue().stream())
-                        .toList();
-        ClusterInfo newest =
-                ask.apply(others, MOST).stream()
-                        .max(Comparator.comparingLong(ClusterInfo::raftIndex))
-                        .orElseThrow(() ->
-                                new IOException(
-                                        "cannot fetch cluster info from peer urls: could not retrieve cluster"
-                                                + " information from the given URLs"));
+        List<MemberUrl> others = initial.entrySet().stream()
+                .filter(member -> !member.getKey().equals(name))
+                .flatMap(member -> member.getValue().stream())
+                .toList();
+        ClusterInfo newest = ask.apply(others, MOST).stream()
+                .max(Comparator.comparingLong(ClusterInfo::raftIndex))
+                .orElseThrow(
+                        () -> new IOException("cannot fetch cluster info from peer urls: could not retrieve cluster"
+                                + " information from the given URLs"));
         MemberId id = matched(newest.membership(), name, initial);
         checkIsNew(newest, id);
         Identity identity = new Identity(name, newest.founders(), Optional.of(id), data, 0);
-        return new DataFolder.BootstrapResult(
-                identity, Optional.of(ClusterInfoCodec.encode(newest)));
+        return new DataFolder.BootstrapResult(identity, Optional.of(ClusterInfoCodec.encode(newest)));
     }
 
     /** Each member must be named, and none that is not one. */
-    private static MemberId matched(
-            Membership membership, String name, SortedMap<String, List<MemberUrl>> initial)
+    private static MemberId matched(Membership membership, String name, SortedMap<String, List<MemberUrl>> initial)
             throws IOException {
         if (membership.members().size() != initial.size()) {
             throw invalid(membership, "member count is unequal");
@@ -123,11 +115,10 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         Optional<MemberId> self = Optional.empty();
         for (ClusterMember member : membership.members()) {
             Set<String> places = places(member.peerUrls());
-            Optional<String> named =
-                    initial.entrySet().stream()
-                            .filter(entry -> places(entry.getValue()).equals(places))
-                            .map(Map.Entry::getKey)
-                            .findFirst();
+            Optional<String> named = initial.entrySet().stream()
+                    .filter(entry -> places(entry.getValue()).equals(places))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
             if (named.isEmpty()) {
                 throw invalid(
                         membership,
@@ -145,20 +136,17 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     }
 
     private static IOException invalid(Membership membership, String why) {
-        String members =
-                membership.members().stream()
-                        .map(member ->
-                                "&{ID:%s RaftAttributes:{PeerURLs:%s IsLearner:%s} Attributes:{Name:%s ClientURLs:%s}}"
-                                        .formatted(
-                                                member.id(),
-                                                texts(member.peerUrls()),
-                                                member.isLearner(),
-                                                member.name(),
-                                                texts(member.clientUrls())))
-                        .collect(Collectors.joining(" "));
-        return new IOException(
-                "error validating peerURLs {ClusterID:%s Members:[%s] RemovedMemberIDs:[]}: %s"
-                        .formatted(membership.clusterId(), members, why));
+        String members = membership.members().stream()
+                .map(member -> "&{ID:%s RaftAttributes:{PeerURLs:%s IsLearner:%s} Attributes:{Name:%s ClientURLs:%s}}"
+                        .formatted(
+                                member.id(),
+                                texts(member.peerUrls()),
+                                member.isLearner(),
+                                member.name(),
+                                texts(member.clientUrls())))
+                .collect(Collectors.joining(" "));
+        return new IOException("error validating peerURLs {ClusterID:%s Members:[%s] RemovedMemberIDs:[]}: %s"
+                .formatted(membership.clusterId(), members, why));
     }
 
     private static String texts(List<MemberUrl> urls) {

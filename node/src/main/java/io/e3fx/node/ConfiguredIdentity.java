@@ -23,8 +23,7 @@ import java.util.TreeMap;
  * @param config the flags
  * @param bootstrap asks others
  */
-record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap)
-        implements DataFolder.IdentitySource {
+record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements DataFolder.IdentitySource {
     @Override
     public String name() {
         return config.name();
@@ -36,10 +35,8 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap)
         try {
             return switch (config.cluster().state()) {
                 case EXISTING ->
-                        bootstrap.join(
-                                config.name(),
-                                memberUrls(config.cluster().initial().runningPeerUrlsByName()),
-                                data);
+                    bootstrap.join(
+                            config.name(), memberUrls(config.cluster().initial().runningPeerUrlsByName()), data);
                 case NEW -> bootstrap.found(founder(data));
             };
         } catch (ConfigException e) {
@@ -67,8 +64,7 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap)
         return memberUrls(config.cluster().initial().peerUrlsByName());
     }
 
-    private static SortedMap<String, List<MemberUrl>> memberUrls(
-            Map<String, List<NodeUrl>> byName) {
+    private static SortedMap<String, List<MemberUrl>> memberUrls(Map<String, List<NodeUrl>> byName) {
         SortedMap<String, List<MemberUrl>> members = new TreeMap<>();
         byName.forEach((name, urls) -> members.put(name, memberUrls(urls)));
         return members;

@@ -12,8 +12,7 @@ import java.util.Optional;
 record FatalMessage(String line, Optional<Throwable> trace) {
     static FatalMessage of(String what, Throwable cause) {
         return cause instanceof IOException
-                ? new FatalMessage(
-                        "this member ends: " + what + ": " + cause.getMessage(), Optional.empty())
+                ? new FatalMessage("this member ends: " + what + ": " + cause.getMessage(), Optional.empty())
                 : new FatalMessage("this member ends: " + what, Optional.of(cause));
     }
 }

@@ -66,8 +66,7 @@ final class LogSetup {
 
     private static OutputStream appending(Path path) throws IOException {
         try {
-            return Files.newOutputStream(
-                    path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new IOException(
                     "open sink \"" + path + "\": " + UserFile.failure(path, e).getMessage(), e);

@@ -33,10 +33,9 @@ public final class Main {
             switch (Invocation.of(List.of(args), System.getenv())) {
                 case Invocation.Help _ -> System.out.print(Usage.help());
                 case Invocation.Version _ ->
-                        System.out.print(
-                                Usage.version(ServedMember.ETCD_VERSION, productVersion()));
+                    System.out.print(Usage.version(ServedMember.ETCD_VERSION, productVersion()));
                 case Invocation.Run(NodeConfig config, List<String> warnings) ->
-                        run(config, warnings, commandLine(args));
+                    run(config, warnings, commandLine(args));
             }
         } catch (ConfigException e) {
             System.err.println(e.line());
@@ -48,8 +47,7 @@ public final class Main {
         return Stream.concat(Stream.of("e3fx-node"), Stream.of(args)).toList();
     }
 
-    private static void run(NodeConfig config, List<String> warnings, List<String> commandLine)
-            throws ConfigException {
+    private static void run(NodeConfig config, List<String> warnings, List<String> commandLine) throws ConfigException {
         try {
             LogSetup.apply(config.operation().logging());
         } catch (IOException e) {
@@ -70,10 +68,7 @@ public final class Main {
             switch (config.operation().standardInput()) {
                 case NodeConfig.StandardInput.Ignored _ -> {}
                 case NodeConfig.StandardInput.EndsNode(Optional<Path> unless) ->
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("standard-input")
-                                .start(() -> exitWithOwner(unless));
+                    Thread.ofPlatform().daemon().name("standard-input").start(() -> exitWithOwner(unless));
             }
         } catch (RemovedException e) {
             // etcd's status, after which a service manager does not restart the member.
@@ -90,10 +85,7 @@ public final class Main {
     private static void tellServiceManager() {
         ServiceManager.of(System.getenv())
                 .ifPresent(manager ->
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("service-manager")
-                                .start(manager::tellReady));
+                        Thread.ofPlatform().daemon().name("service-manager").start(manager::tellReady));
     }
 
     private static void tell(IOException e) {
@@ -136,7 +128,8 @@ public final class Main {
         @Override
         public void failed(String what, Throwable cause) {
             FatalMessage message = FatalMessage.of(what, cause);
-            LoggerFactory.getLogger(Main.class).error(message.line(), message.trace().orElse(null));
+            LoggerFactory.getLogger(Main.class)
+                    .error(message.line(), message.trace().orElse(null));
             Runtime.getRuntime().halt(FAILED);
         }
 

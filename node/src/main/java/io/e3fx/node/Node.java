@@ -78,10 +78,7 @@ final class Node implements AutoCloseable {
      * @throws IOException with one line for the user; nothing is left open then
      */
     static Node start(
-            NodeConfig config,
-            List<String> commandLine,
-            TerminationListener terminationListener,
-            Runnable ready)
+            NodeConfig config, List<String> commandLine, TerminationListener terminationListener, Runnable ready)
             throws IOException {
         Node node = new Node();
         try {
@@ -94,20 +91,15 @@ final class Node implements AutoCloseable {
     }
 
     private void open(
-            NodeConfig config,
-            List<String> commandLine,
-            TerminationListener terminationListener,
-            Runnable ready)
+            NodeConfig config, List<String> commandLine, TerminationListener terminationListener, Runnable ready)
             throws IOException {
         Heap heap = Heap.ofThisProcess();
         heap.checkForStart();
         ShiftedClock clock = new ShiftedClock(InstantSource.system());
-        Optional<FaultInjection> faults =
-                switch (config.operation().faultOrders()) {
-                    case TAKEN ->
-                            Optional.of(new FaultInjection(new Faults(System::nanoTime), clock));
-                    case REFUSED -> Optional.empty();
-                };
+        Optional<FaultInjection> faults = switch (config.operation().faultOrders()) {
+            case TAKEN -> Optional.of(new FaultInjection(new Faults(System::nanoTime), clock));
+            case REFUSED -> Optional.empty();
+        };
         Instant startedAt = clock.instant();
         List<ApiSettings.Listener> listeners = clientListeners(config);
         Optional<PeerTls> peerTls = peerTls(config);
@@ -115,19 +107,14 @@ final class Node implements AutoCloseable {
         checkFree(addresses(config.urls().listenPeer()));
         checkFree(addresses(config.urls().listenClient()));
 
-        DataFolder folder =
-                closedLast(
-                        DataFolder.open(
-                                config.storage().dataDir(),
-                                config.storage().walDir(),
-                                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(questions)),
-                                startedAt));
+        DataFolder folder = closedLast(DataFolder.open(
+                config.storage().dataDir(),
+                config.storage().walDir(),
+                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(questions)),
+                startedAt));
         Identity identity = folder.identity();
-        RaftSettings.Port port =
-                new RaftSettings.Port(
-                        addresses(config.urls().listenPeer()),
-                        peerTls,
-                        faults.map(FaultInjection::traffic));
+        RaftSettings.Port port = new RaftSettings.Port(
+                addresses(config.urls().listenPeer()), peerTls, faults.map(FaultInjection::traffic));
         RaftSettings settings = raftSettings(config, folder, port, heap);
         checkStays(folder, settings, questions);
         Optional<Path> initial = config.storage().initialSnapshot();
@@ -146,70 +133,53 @@ final class Node implements AutoCloseable {
         MemberCounters stats = reads.stats();
         WatchHub hub = new WatchHub(WatchLimits.DEFAULT, founding.v2().store());
         StoreFeed feed = new StoreFeed(settings.timing().request());
-        RaftConsensus consensus =
-                closedLast(
-                        new RaftConsensus(
-                                settings,
-                                new StateListeners(
-                                        hub,
-                                        feed,
-                                        new UnprotectedKeyspaceLog(config.access().v2Api())),
-                                new RaftMetrics(reads),
-                                clock,
-                                new FateOf(folder, terminationListener)));
+        RaftConsensus consensus = closedLast(new RaftConsensus(
+                settings,
+                new StateListeners(
+                        hub, feed, new UnprotectedKeyspaceLog(config.access().v2Api())),
+                new RaftMetrics(reads),
+                clock,
+                new FateOf(folder, terminationListener)));
         consensus.start();
         log.info("listening for peers on {}", config.urls().listenPeer());
 
         Readiness readiness = new Readiness(settings.timing().request());
-        ServedMember member =
-                new ServedMember(
-                        new ServedMember.Self(
-                                identity.memberId(), identity.name(), startedAt, commandLine),
-                        consensus,
-                        consensus.administration(),
-                        stats,
-                        readiness,
-                        clock);
+        ServedMember member = new ServedMember(
+                new ServedMember.Self(identity.memberId(), identity.name(), startedAt, commandLine),
+                consensus,
+                consensus.administration(),
+                stats,
+                readiness,
+                clock);
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
-        V2Api v2 =
-                new V2Api(
-                        member,
-                        consensus.memberChanges(),
-                        hub,
-                        offer(config),
-                        V2Limits.DEFAULT,
-                        token::isPresentedBy);
-        List<Api> apis =
-                List.of(
-                        new AdminEndpoint(
-                                member, faults, new AdminGuard(token, v2::requireRootUser)),
-                        v2,
-                        new MetricsApi(member, hub::watchers));
+        V2Api v2 = new V2Api(
+                member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT, token::isPresentedBy);
+        List<Api> apis = List.of(
+                new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)),
+                v2,
+                new MetricsApi(member, hub::watchers));
         ApiSettings apiSettings = apiSettings(config, listeners);
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
-        closedLast(
-                        new ApiServer(
-                                apiSettings,
-                                ApiLimits.DEFAULT.withRequests(maxRequestBytes),
-                                stats.metrics(),
-                                apis,
-                                rpcs(member, consensus, feed, config, maxRequestBytes)))
+        closedLast(new ApiServer(
+                        apiSettings,
+                        ApiLimits.DEFAULT.withRequests(maxRequestBytes),
+                        stats.metrics(),
+                        apis,
+                        rpcs(member, consensus, feed, config, maxRequestBytes)))
                 .start();
 
-        Command.Publish publication =
-                new Command.Publish(
-                        identity.memberId(),
-                        identity.name(),
-                        apiSettings.advertisedClientUrls(),
-                        identity.data(),
-                        heap.roomForKeys(),
-                        startedAt);
-        Runnable published =
-                () -> {
-                    readiness.ready();
-                    ready.run();
-                };
+        Command.Publish publication = new Command.Publish(
+                identity.memberId(),
+                identity.name(),
+                apiSettings.advertisedClientUrls(),
+                identity.data(),
+                heap.roomForKeys(),
+                startedAt);
+        Runnable published = () -> {
+            readiness.ready();
+            ready.run();
+        };
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, v3);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
@@ -227,29 +197,16 @@ final class Node implements AutoCloseable {
     }
 
     private static Rpcs rpcs(
-            ServedMember member,
-            RaftConsensus consensus,
-            StoreFeed feed,
-            NodeConfig config,
-            int maxRequestBytes) {
+            ServedMember member, RaftConsensus consensus, StoreFeed feed, NodeConfig config, int maxRequestBytes) {
         NodeConfig.V3Api v3 = config.access().v3Api();
-        V3Limits limits =
-                new V3Limits(
-                        v3.maxTxnOps(),
-                        maxRequestBytes,
-                        V3Limits.leaseSeconds(config.cluster().electionTimeout()));
-        WatchSettings watching =
-                new WatchSettings(
-                        WatchSettings.DEFAULT.progressInterval(),
-                        config.cluster().electionTimeout().multipliedBy(3));
-        Rpcs methods =
-                V3Api.methods(
-                        member,
-                        consensus.memberChanges(),
-                        feed,
-                        consensus.leases(),
-                        limits,
-                        watching);
+        V3Limits limits = new V3Limits(
+                v3.maxTxnOps(),
+                maxRequestBytes,
+                V3Limits.leaseSeconds(config.cluster().electionTimeout()));
+        WatchSettings watching = new WatchSettings(
+                WatchSettings.DEFAULT.progressInterval(),
+                config.cluster().electionTimeout().multipliedBy(3));
+        Rpcs methods = V3Api.methods(member, consensus.memberChanges(), feed, consensus.leases(), limits, watching);
         return switch (v3.gateway()) {
             case SERVED -> methods;
             case OFF -> methods.withoutGateway();
@@ -257,10 +214,7 @@ final class Node implements AutoCloseable {
     }
 
     private static V3PeriodicProposals v3Upkeep(
-            RaftConsensus consensus,
-            InstantSource clock,
-            Identity identity,
-            NodeConfig.V3Api config) {
+            RaftConsensus consensus, InstantSource clock, Identity identity, NodeConfig.V3Api config) {
         return new V3PeriodicProposals(
                 consensus,
                 clock,
@@ -270,16 +224,13 @@ final class Node implements AutoCloseable {
                 consensus.lessor()::tick);
     }
 
-    private static RaftSettings raftSettings(
-            NodeConfig config, DataFolder folder, RaftSettings.Port port, Heap heap) {
+    private static RaftSettings raftSettings(NodeConfig config, DataFolder folder, RaftSettings.Port port, Heap heap) {
         Identity identity = folder.identity();
         return new RaftSettings(
                 new RaftSettings.Self(
                         new Origin(identity.memberId(), identity.incarnation()),
                         identity.data(),
-                        identity.joined().isPresent()
-                                ? RaftSettings.Entry.JOINED
-                                : RaftSettings.Entry.FOUNDED),
+                        identity.joined().isPresent() ? RaftSettings.Entry.JOINED : RaftSettings.Entry.FOUNDED),
                 new RaftSettings.Cluster(
                         identity.founders(),
                         switch (config.cluster().reconfiguration()) {
@@ -298,8 +249,7 @@ final class Node implements AutoCloseable {
                 heap);
     }
 
-    private static ApiSettings apiSettings(
-            NodeConfig config, List<ApiSettings.Listener> listeners) {
+    private static ApiSettings apiSettings(NodeConfig config, List<ApiSettings.Listener> listeners) {
         return new ApiSettings(
                 listeners,
                 ConfiguredIdentity.memberUrls(config.urls().advertiseClient()),
@@ -316,16 +266,11 @@ final class Node implements AutoCloseable {
     }
 
     /** A member that was removed, maybe while it was down, does not come back. */
-    private static void checkStays(
-            DataFolder folder, RaftSettings settings, PeerQuestions questions) throws IOException {
-        boolean isRemoved =
-                folder.hasLeft()
-                        || (!folder.isFirstStart()
-                                && questions.isRemoved(
-                                        settings.self(),
-                                        settings.cluster(),
-                                        folder.peers(),
-                                        ASKING_PEERS));
+    private static void checkStays(DataFolder folder, RaftSettings settings, PeerQuestions questions)
+            throws IOException {
+        boolean isRemoved = folder.hasLeft()
+                || (!folder.isFirstStart()
+                        && questions.isRemoved(settings.self(), settings.cluster(), folder.peers(), ASKING_PEERS));
         if (isRemoved) {
             folder.leave();
             throw new RemovedException();
@@ -333,8 +278,7 @@ final class Node implements AutoCloseable {
     }
 
     /** Keeps in mind that the member has left. */
-    private record FateOf(DataFolder folder, TerminationListener terminationListener)
-            implements TerminationListener {
+    private record FateOf(DataFolder folder, TerminationListener terminationListener) implements TerminationListener {
         @Override
         public void failed(String what, Throwable cause) {
             terminationListener.failed(what + " (in " + folder.log() + ")", cause);
@@ -375,21 +319,20 @@ final class Node implements AutoCloseable {
         return files.isPresent() ? Optional.of(PeerTls.open(files.get())) : Optional.empty();
     }
 
-    private static List<ApiSettings.Listener> clientListeners(NodeConfig config)
-            throws IOException {
+    private static List<ApiSettings.Listener> clientListeners(NodeConfig config) throws IOException {
         Optional<TlsSettings> files = config.access().clientTls();
-        Optional<ServerTls> tls =
-                files.isPresent() ? Optional.of(ServerTls.open(files.get())) : Optional.empty();
+        Optional<ServerTls> tls = files.isPresent() ? Optional.of(ServerTls.open(files.get())) : Optional.empty();
         return config.urls().listenClient().stream()
-                .map(url ->
-                        new ApiSettings.Listener(
-                                new InetSocketAddress(url.host(), url.port()),
-                                tls.filter(_ -> url.scheme() == NodeUrl.Scheme.HTTPS)))
+                .map(url -> new ApiSettings.Listener(
+                        new InetSocketAddress(url.host(), url.port()),
+                        tls.filter(_ -> url.scheme() == NodeUrl.Scheme.HTTPS)))
                 .toList();
     }
 
     private static List<InetSocketAddress> addresses(List<NodeUrl> urls) {
-        return urls.stream().map(url -> new InetSocketAddress(url.host(), url.port())).toList();
+        return urls.stream()
+                .map(url -> new InetSocketAddress(url.host(), url.port()))
+                .toList();
     }
 
     /** Before anything is opened: the libraries' own ways to tell of a taken port are long, or the end of the process. */

@@ -34,8 +34,7 @@ final class OwnerWatch {
      * @param stay while this file exists, the pipe's end means nothing
      * @param interval between two looks at the file
      */
-    static void await(InputStream pipe, Optional<Path> stay, Duration interval)
-            throws InterruptedException {
+    static void await(InputStream pipe, Optional<Path> stay, Duration interval) throws InterruptedException {
         try {
             while (pipe.read() >= 0) {
                 // The content of the pipe means nothing; only its end does.

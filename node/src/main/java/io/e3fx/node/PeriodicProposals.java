@@ -37,9 +37,8 @@ final class PeriodicProposals implements AutoCloseable {
     private final Runnable published;
     private final V3PeriodicProposals v3;
     private final Duration interval;
-    private final ScheduledExecutorService ticker =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("ticker").factory());
+    private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("ticker").factory());
 
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
     private Optional<Leadership> lastSeen = Optional.empty();
@@ -77,12 +76,8 @@ final class PeriodicProposals implements AutoCloseable {
 
     void start() {
         ticker.execute(this::publish);
-        var _ =
-                ticker.scheduleWithFixedDelay(
-                        this::tick,
-                        interval.toMillis(),
-                        interval.toMillis(),
-                        TimeUnit.MILLISECONDS);
+        var _ = ticker.scheduleWithFixedDelay(
+                this::tick, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -96,18 +91,14 @@ final class PeriodicProposals implements AutoCloseable {
      */
     private void publish() {
         try {
-            var _ =
-                    consensus
-                            .propose(publication)
-                            .whenComplete((done, failure) -> published(done, failure));
+            var _ = consensus.propose(publication).whenComplete((done, failure) -> published(done, failure));
         } catch (RuntimeException e) {
             published(null, e);
         }
     }
 
     private void published(
-            Consensus.@Nullable Committed<Optional<Membership.Problem>> committed,
-            @Nullable Throwable failure) {
+            Consensus.@Nullable Committed<Optional<Membership.Problem>> committed, @Nullable Throwable failure) {
         boolean isDone = committed != null && committed.outcome().isEmpty();
         if (isDone) {
             published.run();
@@ -164,11 +155,9 @@ final class PeriodicProposals implements AutoCloseable {
     }
 
     private void tellChange(Leadership leadership) {
-        boolean changed =
-                lastSeen.filter(seen ->
-                                seen.leader().equals(leadership.leader())
-                                        && seen.raftTerm() == leadership.raftTerm())
-                        .isEmpty();
+        boolean changed = lastSeen.filter(
+                        seen -> seen.leader().equals(leadership.leader()) && seen.raftTerm() == leadership.raftTerm())
+                .isEmpty();
         if (changed) {
             lastSeen = Optional.of(leadership);
             log.info(

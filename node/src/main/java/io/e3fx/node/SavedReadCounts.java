@@ -54,9 +54,7 @@ final class SavedReadCounts implements AutoCloseable {
         String text = FOUND + "=" + now.found() + "\n" + MISSED + "=" + now.missed() + "\n";
         try {
             ForcedFile.write(
-                    file.resolveSibling(file.getFileName() + ".tmp"),
-                    file,
-                    out -> out.write(text.getBytes(US_ASCII)));
+                    file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(text.getBytes(US_ASCII)));
             saved = now;
         } catch (IOException e) {
             log.warn("counters of reads not saved file={}: {}", file, e.toString());
@@ -76,8 +74,7 @@ final class SavedReadCounts implements AutoCloseable {
         try (Reader in = Files.newBufferedReader(file, US_ASCII)) {
             lines.load(in);
             return new ReadCounts.Reading(
-                    Long.parseLong(lines.getProperty(FOUND, "")),
-                    Long.parseLong(lines.getProperty(MISSED, "")));
+                    Long.parseLong(lines.getProperty(FOUND, "")), Long.parseLong(lines.getProperty(MISSED, "")));
         } catch (IOException | IllegalArgumentException e) {
             log.warn("counters of reads begin at 0, unreadable file={}: {}", file, e.toString());
             return ReadCounts.Reading.NONE;

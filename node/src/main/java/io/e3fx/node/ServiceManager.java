@@ -47,22 +47,10 @@ record ServiceManager(String socket) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = address(arena);
             MemorySegment message = arena.allocateFrom(JAVA_BYTE, READY);
-            int descriptor =
-                    (int)
-                            function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT)
-                                    .invokeExact(AF_UNIX, SOCK_DGRAM, 0);
-            long sent =
-                    (long)
-                            function(
-                                            "sendto", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG,
-                                            JAVA_INT, ADDRESS, JAVA_INT)
-                                    .invokeExact(
-                                            descriptor,
-                                            message,
-                                            message.byteSize(),
-                                            0,
-                                            address,
-                                            (int) address.byteSize());
+            int descriptor = (int)
+                    function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT).invokeExact(AF_UNIX, SOCK_DGRAM, 0);
+            long sent = (long) function("sendto", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT)
+                    .invokeExact(descriptor, message, message.byteSize(), 0, address, (int) address.byteSize());
             int _ = (int) function("close", JAVA_INT, JAVA_INT).invokeExact(descriptor);
             if (sent != READY.length) {
                 log.warn("{} {} takes no message", VARIABLE, socket);
@@ -88,8 +76,7 @@ record ServiceManager(String socket) {
     }
 
     @SuppressWarnings("restricted")
-    private static MethodHandle function(
-            String name, MemoryLayout result, MemoryLayout... arguments) {
+    private static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));

@@ -63,9 +63,7 @@ final class V3PeriodicProposals {
         }
         leases.run();
         Keyspace keyspace = state.v3().keyspace();
-        OptionalLong old =
-                compaction.due(
-                        keyspace.revision(), keyspace.compactedRevision(), nanoTime.getAsLong());
+        OptionalLong old = compaction.due(keyspace.revision(), keyspace.compactedRevision(), nanoTime.getAsLong());
         if (proposed.isDone()) {
             next(state, role, old).ifPresent(command -> proposed = consensus.propose(command));
         }

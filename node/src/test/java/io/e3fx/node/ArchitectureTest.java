@@ -24,37 +24,45 @@ import java.util.List;
 class ArchitectureTest {
     private static final String ROOT = "io.e3fx.node";
 
-    @ArchTest static final ArchRule configUsesFilesOnly = onlyUses("config", "files", "tls");
+    @ArchTest
+    static final ArchRule configUsesFilesOnly = onlyUses("config", "files", "tls");
 
-    @ArchTest static final ArchRule filesUsesNothing = onlyUses("files");
+    @ArchTest
+    static final ArchRule filesUsesNothing = onlyUses("files");
 
-    @ArchTest static final ArchRule tlsUsesFilesOnly = onlyUses("tls", "files");
+    @ArchTest
+    static final ArchRule tlsUsesFilesOnly = onlyUses("tls", "files");
 
-    @ArchTest static final ArchRule v2UsesNothing = onlyUses("v2");
+    @ArchTest
+    static final ArchRule v2UsesNothing = onlyUses("v2");
 
-    @ArchTest static final ArchRule v3UsesNothing = onlyUses("v3");
+    @ArchTest
+    static final ArchRule v3UsesNothing = onlyUses("v3");
 
-    @ArchTest static final ArchRule clusterUsesNothing = onlyUses("cluster");
+    @ArchTest
+    static final ArchRule clusterUsesNothing = onlyUses("cluster");
 
-    @ArchTest static final ArchRule faultsUseTheMembersOnly = onlyUses("faults", "cluster");
+    @ArchTest
+    static final ArchRule faultsUseTheMembersOnly = onlyUses("faults", "cluster");
 
     @ArchTest
     static final ArchRule peerKnowsNoConsensus = onlyUses("peer", "cluster", "tls", "faults");
 
-    @ArchTest static final ArchRule statsUsesNothing = onlyUses("stats");
+    @ArchTest
+    static final ArchRule statsUsesNothing = onlyUses("stats");
 
-    @ArchTest static final ArchRule storageUsesTheMembersOnly = onlyUses("storage", "cluster");
+    @ArchTest
+    static final ArchRule storageUsesTheMembersOnly = onlyUses("storage", "cluster");
 
     @ArchTest
     static final ArchRule machineUsesTheValuesOnly = onlyUses("machine", "v2", "v3", "cluster");
 
-    @ArchTest static final ArchRule leaseUsesTheMachine = onlyUses("lease", "machine", "v3");
+    @ArchTest
+    static final ArchRule leaseUsesTheMachine = onlyUses("lease", "machine", "v3");
 
     @ArchTest
     static final ArchRule raftUsesMachineAndFiles =
-            onlyUses(
-                    "raft", "peer", "machine", "lease", "v2", "cluster", "storage", "tls",
-                    "faults");
+            onlyUses("raft", "peer", "machine", "lease", "v2", "cluster", "storage", "tls", "faults");
 
     @ArchTest
     static final ArchRule settingsOfRaftUseNoneOfItsPackages =
@@ -73,26 +81,21 @@ class ArchitectureTest {
             onlyUses("raft.members", "raft.peer", "raft.settings", "machine", "cluster", "storage");
 
     @ArchTest
-    static final ArchRule onlyRaftKnowsItsParts =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage(ROOT + ".raft..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            ROOT + ".raft.log..", ROOT + ".raft.peer..", ROOT + ".raft.members..");
+    static final ArchRule onlyRaftKnowsItsParts = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".raft..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(ROOT + ".raft.log..", ROOT + ".raft.peer..", ROOT + ".raft.members..");
 
     @ArchTest
-    static final ArchRule httpKnowsNoApi =
-            onlyUses("api.http", "machine", "cluster", "stats", "tls");
+    static final ArchRule httpKnowsNoApi = onlyUses("api.http", "machine", "cluster", "stats", "tls");
 
     @ArchTest
-    static final ArchRule v2ApiUsesItsValuesOnly =
-            onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats");
+    static final ArchRule v2ApiUsesItsValuesOnly = onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats");
 
     @ArchTest
-    static final ArchRule v3ApiUsesItsValuesOnly =
-            onlyUses("api.v3", "api.http", "machine", "v3", "cluster");
+    static final ArchRule v3ApiUsesItsValuesOnly = onlyUses("api.v3", "api.http", "machine", "v3", "cluster");
 
     @ArchTest
     static final ArchRule administrationUsesNoOtherApi =
@@ -103,97 +106,85 @@ class ArchitectureTest {
             onlyUses("api.metrics", "api.http", "machine", "v2", "v3", "cluster", "stats");
 
     /** Only what every member agrees on, the machine, has both; the root package puts their APIs together. */
-    @ArchTest static final ArchRule v2DoesNotKnowV3 = strangers("v2", "v3");
+    @ArchTest
+    static final ArchRule v2DoesNotKnowV3 = strangers("v2", "v3");
 
-    @ArchTest static final ArchRule v3DoesNotKnowV2 = strangers("v3", "v2").allowEmptyShould(true);
+    @ArchTest
+    static final ArchRule v3DoesNotKnowV2 = strangers("v3", "v2").allowEmptyShould(true);
 
     @ArchTest
     static final ArchRule noCycles = slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule onlyRaftKnowsRatis =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage(ROOT + ".raft..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("org.apache.ratis..");
+    static final ArchRule onlyRaftKnowsRatis = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".raft..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.ratis..");
 
     @ArchTest
-    static final ArchRule onlyHttpKnowsJetty =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage(ROOT + ".api.http..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("org.eclipse.jetty..");
+    static final ArchRule onlyHttpKnowsJetty = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".api.http..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.eclipse.jetty..");
 
     @ArchTest
-    static final ArchRule onlyApisKnowJsonAndBcrypt =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage(ROOT + ".api..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage("tools.jackson..", "org.springframework..");
+    static final ArchRule onlyApisKnowJsonAndBcrypt = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".api..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("tools.jackson..", "org.springframework..");
 
     @ArchTest
-    static final ArchRule onlyConfigKnowsYaml =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage(ROOT + ".config..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("org.snakeyaml..");
+    static final ArchRule onlyConfigKnowsYaml = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".config..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.snakeyaml..");
 
     @ArchTest
-    static final ArchRule valuesNeitherLogNorDoInputOrOutput =
-            noClasses()
-                    .that()
-                    .resideInAnyPackage(ROOT + ".v2..", ROOT + ".v3..", ROOT + ".cluster..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "org.slf4j..",
-                            "java.nio.file..",
-                            "java.net..",
-                            "java.util.concurrent..")
-                    .orShould()
-                    .dependOnClassesThat(
-                            resideInAnyPackage("java.io..")
-                                    .and(not(type(ByteArrayOutputStream.class))));
+    static final ArchRule valuesNeitherLogNorDoInputOrOutput = noClasses()
+            .that()
+            .resideInAnyPackage(ROOT + ".v2..", ROOT + ".v3..", ROOT + ".cluster..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.slf4j..", "java.nio.file..", "java.net..", "java.util.concurrent..")
+            .orShould()
+            .dependOnClassesThat(resideInAnyPackage("java.io..").and(not(type(ByteArrayOutputStream.class))));
 
     @ArchTest
-    static final ArchRule nobodyReadsAClockBehindOurBack =
-            noClasses()
-                    .should()
-                    .callMethod(Instant.class, "now")
-                    .orShould()
-                    .callMethod(Clock.class, "systemUTC")
-                    .orShould()
-                    .callMethod(System.class, "currentTimeMillis");
+    static final ArchRule nobodyReadsAClockBehindOurBack = noClasses()
+            .should()
+            .callMethod(Instant.class, "now")
+            .orShould()
+            .callMethod(Clock.class, "systemUTC")
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis");
 
     @ArchTest
-    static final ArchRule onlyMainPrints =
-            noClasses()
-                    .that()
-                    .doNotHaveFullyQualifiedName(Main.class.getName())
-                    .should()
-                    .accessField(System.class, "out")
-                    .orShould()
-                    .accessField(System.class, "err")
-                    .orShould()
-                    .accessField(System.class, "in");
+    static final ArchRule onlyMainPrints = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName(Main.class.getName())
+            .should()
+            .accessField(System.class, "out")
+            .orShould()
+            .accessField(System.class, "err")
+            .orShould()
+            .accessField(System.class, "in");
 
     @ArchTest
-    static final ArchRule onlyMainReadsTheEnvironment =
-            noClasses()
-                    .that()
-                    .doNotHaveFullyQualifiedName(Main.class.getName())
-                    .should()
-                    .callMethod(System.class, "getenv")
-                    .orShould()
-                    .callMethod(System.class, "getenv", String.class);
+    static final ArchRule onlyMainReadsTheEnvironment = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName(Main.class.getName())
+            .should()
+            .callMethod(System.class, "getenv")
+            .orShould()
+            .callMethod(System.class, "getenv", String.class);
 
     /** Neither the values nor the API of one version know those of the other. */
     private static ArchRule strangers(String one, String other) {
@@ -215,9 +206,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage(ROOT + "." + name + "..")
                 .should()
-                .onlyDependOnClassesThat(
-                        DescribedPredicate.or(
-                                resideOutsideOfPackage(ROOT + ".."),
-                                resideInAnyPackage(allowed.toArray(String[]::new))));
+                .onlyDependOnClassesThat(DescribedPredicate.or(
+                        resideOutsideOfPackage(ROOT + ".."), resideInAnyPackage(allowed.toArray(String[]::new))));
     }
 }

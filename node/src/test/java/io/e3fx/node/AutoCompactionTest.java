@@ -21,8 +21,7 @@ class AutoCompactionTest {
 
     @Test
     void whatIsYoungerThanThePeriodIsKept() {
-        AutoCompaction compaction =
-                new AutoCompaction(new Retention.Period(Duration.ofSeconds(100)));
+        AutoCompaction compaction = new AutoCompaction(new Retention.Period(Duration.ofSeconds(100)));
 
         assertThat(compaction.due(5, -1, 0)).isEmpty();
         assertThat(compaction.due(6, -1, 9 * SECOND)).isEmpty();

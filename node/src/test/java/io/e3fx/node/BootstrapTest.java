@@ -24,8 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
-    private static final Founders FOUNDERS =
-            new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final Founders FOUNDERS = new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
     private static final MemberId A = MemberId.founding(urls(1), "t");
     private static final MemberId NEW = new MemberId(7);
     private static final DataId DATA = new DataId(9);
@@ -34,19 +33,17 @@ class BootstrapTest {
 
     private final List<MemberUrl> asked = new ArrayList<>();
     private List<ClusterInfo> told = List.of();
-    private final Bootstrap bootstrap =
-            new Bootstrap((urls, most) -> {
-                asked.addAll(urls);
-                return told;
-            });
+    private final Bootstrap bootstrap = new Bootstrap((urls, most) -> {
+        asked.addAll(urls);
+        return told;
+    });
 
     @Test
     void anAddedMemberLearnsWhoItIs() throws Exception {
         ClusterInfo newest = known(added(FOUNDERS.membership()), 9);
         told = List.of(known(FOUNDERS.membership(), 5), newest);
         DataFolder.BootstrapResult result = bootstrap.join("c", ALL, DATA);
-        assertThat(result.identity())
-                .isEqualTo(new Identity("c", FOUNDERS, Optional.of(NEW), DATA, 0));
+        assertThat(result.identity()).isEqualTo(new Identity("c", FOUNDERS, Optional.of(NEW), DATA, 0));
         assertThat(result.peers().map(ClusterInfoCodec::decode)).contains(newest);
         assertThat(asked).containsExactlyInAnyOrderElementsOf(List.of(url(1), url(2)));
     }
@@ -88,9 +85,7 @@ class BootstrapTest {
         wrong.put("a", urls(8));
         assertThatThrownBy(() -> bootstrap.join("c", wrong, DATA))
                 .hasMessageEndingWith(
-                        ": PeerURLs: no match found for existing member ("
-                                + A
-                                + ", [http://127.0.0.1:1])");
+                        ": PeerURLs: no match found for existing member (" + A + ", [http://127.0.0.1:1])");
     }
 
     @Test
@@ -114,28 +109,19 @@ class BootstrapTest {
     @Test
     void aFounderStartsWhenNobodyKnowsItYet() throws Exception {
         Identity identity = founder();
-        told =
-                List.of(
-                        known(FOUNDERS.membership(), 0),
-                        known(
-                                done(
-                                        FOUNDERS.membership()
-                                                .publish(
-                                                        MemberId.founding(urls(2), "t"),
-                                                        "b",
-                                                        urls(5),
-                                                        new DataId(3),
-                                                        1)),
-                                4));
-        assertThat(bootstrap.found(identity))
-                .isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
+        told = List.of(
+                known(FOUNDERS.membership(), 0),
+                known(
+                        done(FOUNDERS.membership()
+                                .publish(MemberId.founding(urls(2), "t"), "b", urls(5), new DataId(3), 1)),
+                        4));
+        assertThat(bootstrap.found(identity)).isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
         assertThat(asked).containsExactly(url(2));
     }
 
     @Test
     void aFounderThatHasVotedDoesNotComeBackWithoutItsData() {
-        Membership published =
-                done(FOUNDERS.membership().publish(A, "a", urls(5), new DataId(1), 1));
+        Membership published = done(FOUNDERS.membership().publish(A, "a", urls(5), new DataId(1), 1));
         told = List.of(known(FOUNDERS.membership(), 0), known(published, 3));
         assertThatThrownBy(() -> bootstrap.found(founder()))
                 .isInstanceOf(IOException.class)
@@ -144,15 +130,9 @@ class BootstrapTest {
 
     @Test
     void aFounderThatOthersHaveMetDoesNotComeBackWithoutItsData() {
-        told =
-                List.of(
-                        known(FOUNDERS.membership(), 0),
-                        new ClusterInfo(
-                                FOUNDERS,
-                                FOUNDERS.membership(),
-                                0,
-                                Set.of(A),
-                                Map.of(A, new DataId(1))));
+        told = List.of(
+                known(FOUNDERS.membership(), 0),
+                new ClusterInfo(FOUNDERS, FOUNDERS.membership(), 0, Set.of(A), Map.of(A, new DataId(1))));
         assertThatThrownBy(() -> bootstrap.found(founder()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member " + A + " has already been bootstrapped");

@@ -34,9 +34,7 @@ class CrossApiAuthWireTest {
     void start() throws IOException {
         node = InMemoryNode.start();
         for (String user : List.of("root", "ann")) {
-            apply(
-                    new V2AuthChange.PutUser(
-                            user, Optional.of(new V2PasswordHash(hash("v2"))), TextList.ABSENT));
+            apply(new V2AuthChange.PutUser(user, Optional.of(new V2PasswordHash(hash("v2"))), TextList.ABSENT));
             apply(new V3AuthChange.AddUser(user, Optional.of(new V3PasswordHash(hash("v3")))));
         }
         apply(new V3AuthChange.GrantRole("root", "root"));
@@ -125,8 +123,7 @@ class CrossApiAuthWireTest {
 
         assertThat(send("POST", "/v3/auth/enable", "{}", token).status()).isEqualTo(200);
 
-        assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body())
-                .contains("invalid auth token");
+        assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body()).contains("invalid auth token");
     }
 
     /** Clients continue without a token after this error, and the v3 keys are open to them. */
@@ -150,13 +147,7 @@ class CrossApiAuthWireTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'', root:v3, 401",
-        "v3, '', 401",
-        "v3, ann:v3, 401",
-        "v3, root:v2, 401",
-        "v3, root:v3, 200"
-    })
+    @CsvSource({"'', root:v3, 401", "v3, '', 401", "v3, ann:v3, 401", "v3, root:v2, 401", "v3, root:v3, 200"})
     void adminEndpointsAcceptTheV3Root(String enabled, String user, int status) throws IOException {
         enable(enabled);
 
@@ -178,9 +169,7 @@ class CrossApiAuthWireTest {
             return "";
         }
         RawClient.Answer response = authenticate(user);
-        return response.status() == 200
-                ? response.body().replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1")
-                : "";
+        return response.status() == 200 ? response.body().replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1") : "";
     }
 
     private RawClient.Answer authenticate(String user) throws IOException {
@@ -188,13 +177,10 @@ class CrossApiAuthWireTest {
         return send("POST", "/v3/auth/authenticate", body, "");
     }
 
-    private RawClient.Answer send(String method, String path, String json, String authorization)
-            throws IOException {
+    private RawClient.Answer send(String method, String path, String json, String authorization) throws IOException {
         String type = "Content-Type: application/json";
         String[] headers =
-                authorization.isEmpty()
-                        ? new String[] {type}
-                        : new String[] {type, "Authorization: " + authorization};
+                authorization.isEmpty() ? new String[] {type} : new String[] {type, "Authorization: " + authorization};
         try (RawClient client = new RawClient(node.port())) {
             return client.sendJson(method, path, json, headers).answer();
         }
@@ -215,9 +201,7 @@ class CrossApiAuthWireTest {
     }
 
     private static String basic(String user) {
-        return user.isEmpty()
-                ? ""
-                : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8));
+        return user.isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8));
     }
 
     private static String hash(String password) {

@@ -9,23 +9,18 @@ import org.junit.jupiter.api.Test;
 final class FatalMessageTest {
     @Test
     void aFullDiskIsOneLineWithoutATrace() {
-        assertThat(
-                        FatalMessage.of(
-                                "the log cannot be written (in /data/member/wal)",
-                                new IOException("No space left on device")))
-                .isEqualTo(
-                        new FatalMessage(
-                                "this member ends: the log cannot be written (in /data/member/wal): No space left on device",
-                                Optional.empty()));
+        assertThat(FatalMessage.of(
+                        "the log cannot be written (in /data/member/wal)", new IOException("No space left on device")))
+                .isEqualTo(new FatalMessage(
+                        "this member ends: the log cannot be written (in /data/member/wal): No space left on device",
+                        Optional.empty()));
     }
 
     @Test
     void aMistakeOfOurOwnKeepsItsTrace() {
         IllegalStateException mistake = new IllegalStateException("what is due does not exist");
         assertThat(FatalMessage.of("entry 7 of the log cannot be applied", mistake))
-                .isEqualTo(
-                        new FatalMessage(
-                                "this member ends: entry 7 of the log cannot be applied",
-                                Optional.of(mistake)));
+                .isEqualTo(new FatalMessage(
+                        "this member ends: entry 7 of the log cannot be applied", Optional.of(mistake)));
     }
 }

@@ -71,10 +71,7 @@ public final class InMemoryConsensus implements Consensus {
         applied = new Applied(transition.next(), applied.raftIndex() + 1, applied.raftTerm());
         listener.changed(
                 applied,
-                StateListener.Changes.of(
-                        batch.commands(),
-                        transition.outcomes(),
-                        List.copyOf(transition.applied())));
+                StateListener.Changes.of(batch.commands(), transition.outcomes(), List.copyOf(transition.applied())));
         return transition.outcomes();
     }
 

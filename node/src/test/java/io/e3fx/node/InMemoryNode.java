@@ -48,8 +48,7 @@ import java.util.concurrent.TimeUnit;
 /** A member that keeps all in memory, to try the HTTP side with curl, the conformance cases or a load generator. */
 public final class InMemoryNode implements AutoCloseable {
     private static final String NAME = "default";
-    private static final List<MemberUrl> PEER_URLS =
-            List.of(new MemberUrl("http://localhost:2380"));
+    private static final List<MemberUrl> PEER_URLS = List.of(new MemberUrl("http://localhost:2380"));
 
     /** The token for its administration. */
     public static final String TOKEN = "0123456789abcdef".repeat(4);
@@ -79,47 +78,32 @@ public final class InMemoryNode implements AutoCloseable {
         consensus = new InMemoryConsensus(self, start, new StateListeners(hub, feed));
         stats = MemberCounters.startingAt(ReadCounts.Reading.NONE, clock);
         administration = new InMemoryAdministration(consensus);
-        ServedMember member =
-                new ServedMember(
-                        new ServedMember.Self(
-                                self,
-                                NAME,
-                                Instant.now(),
-                                List.of("e3fx-node", "--name", NAME, "http://user:pass@host/")),
-                        consensus,
-                        administration,
-                        stats,
-                        readiness,
-                        clock);
-        MembershipChanges members =
-                change -> consensus.propose(change).thenApply(committed -> committed.outcome());
+        ServedMember member = new ServedMember(
+                new ServedMember.Self(
+                        self, NAME, Instant.now(), List.of("e3fx-node", "--name", NAME, "http://user:pass@host/")),
+                consensus,
+                administration,
+                stats,
+                readiness,
+                clock);
+        MembershipChanges members = change -> consensus.propose(change).thenApply(committed -> committed.outcome());
         AdminToken token = new AdminToken(TOKEN);
         V2Api v2 = new V2Api(member, members, hub, offer, v2Limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
-        server =
-                new ApiServer(
-                        settings,
-                        limits,
-                        stats.metrics(),
-                        List.of(
-                                new AdminEndpoint(member, faults, guard),
-                                v2,
-                                new MetricsApi(member, hub::watchers)),
-                        V3Api.methods(
-                                member,
-                                members,
-                                feed,
-                                new Lessor(consensus, clock, System::nanoTime),
-                                V3Limits.DEFAULT,
-                                WatchSettings.DEFAULT));
-        consensus.propose(
-                new Command.Publish(
-                        self,
-                        NAME,
-                        settings.advertisedClientUrls(),
-                        new DataId(1),
-                        1 << 30,
-                        clock.instant()));
+        server = new ApiServer(
+                settings,
+                limits,
+                stats.metrics(),
+                List.of(new AdminEndpoint(member, faults, guard), v2, new MetricsApi(member, hub::watchers)),
+                V3Api.methods(
+                        member,
+                        members,
+                        feed,
+                        new Lessor(consensus, clock, System::nanoTime),
+                        V3Limits.DEFAULT,
+                        WatchSettings.DEFAULT));
+        consensus.propose(new Command.Publish(
+                self, NAME, settings.advertisedClientUrls(), new DataId(1), 1 << 30, clock.instant()));
         consensus.propose(new Command.DecideClusterVersion("3.4.0", clock.instant()));
     }
 
@@ -138,19 +122,12 @@ public final class InMemoryNode implements AutoCloseable {
 
     public static InMemoryNode start(ApiSettings.Access access) throws IOException {
         ApiSettings usual = settings(0, Optional.empty());
-        return start(
-                new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access),
-                V2Api.Offer.SERVED);
+        return start(new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access), V2Api.Offer.SERVED);
     }
 
     public static InMemoryNode start(ApiLimits limits, V2Limits v2Limits) throws IOException {
-        return started(
-                new InMemoryNode(
-                        settings(0, Optional.empty()),
-                        V2Api.Offer.SERVED,
-                        limits,
-                        v2Limits,
-                        Optional.of(faultInjection())));
+        return started(new InMemoryNode(
+                settings(0, Optional.empty()), V2Api.Offer.SERVED, limits, v2Limits, Optional.of(faultInjection())));
     }
 
     public static InMemoryNode startWithoutV2() throws IOException {
@@ -159,12 +136,7 @@ public final class InMemoryNode implements AutoCloseable {
 
     private static InMemoryNode start(ApiSettings settings, V2Api.Offer offer) throws IOException {
         return started(
-                new InMemoryNode(
-                        settings,
-                        offer,
-                        ApiLimits.DEFAULT,
-                        V2Limits.DEFAULT,
-                        Optional.of(faultInjection())));
+                new InMemoryNode(settings, offer, ApiLimits.DEFAULT, V2Limits.DEFAULT, Optional.of(faultInjection())));
     }
 
     private static ApiSettings settings(int port, Optional<ServerTls> tls) {
@@ -176,8 +148,7 @@ public final class InMemoryNode implements AutoCloseable {
     }
 
     private static FaultInjection faultInjection() {
-        return new FaultInjection(
-                new Faults(System::nanoTime), new ShiftedClock(InstantSource.system()));
+        return new FaultInjection(new Faults(System::nanoTime), new ShiftedClock(InstantSource.system()));
     }
 
     /** Starts a member without faults on purpose. */

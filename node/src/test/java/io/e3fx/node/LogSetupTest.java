@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogSetupTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void eachLineGoesToTheEndOfAllFilesAtOnce() throws Exception {
@@ -21,8 +22,7 @@ class LogSetupTest {
         Path second = folder.resolve("second");
         Files.writeString(first, "before\n");
 
-        try (var stream =
-                LogSetup.stream(List.of(new LogOutput.File(first), new LogOutput.File(second)))) {
+        try (var stream = LogSetup.stream(List.of(new LogOutput.File(first), new LogOutput.File(second)))) {
             stream.println("a line with ü");
 
             assertThat(first).hasContent("before\na line with ü\n");
@@ -36,8 +36,7 @@ class LogSetupTest {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
 
-        try (var stream =
-                LogSetup.stream(List.of(new LogOutput.File(full), new LogOutput.File(file)))) {
+        try (var stream = LogSetup.stream(List.of(new LogOutput.File(full), new LogOutput.File(file)))) {
             stream.println("one");
             stream.println("two");
         }
@@ -51,8 +50,7 @@ class LogSetupTest {
 
         assertThatThrownBy(() -> LogSetup.stream(List.of(new LogOutput.File(missing))))
                 .isInstanceOf(IOException.class)
-                .hasMessage(
-                        "open sink \"%s\": open %s: no such file or directory", missing, missing);
+                .hasMessage("open sink \"%s\": open %s: no such file or directory", missing, missing);
         assertThatThrownBy(() -> LogSetup.stream(List.of(new LogOutput.File(folder))))
                 .isInstanceOf(IOException.class)
                 .hasMessage("open sink \"%s\": read %s: is a directory", folder, folder);

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnerWatchTest {
     private static final Duration INTERVAL = Duration.ofMillis(5);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path stay;
     private Path lock;
@@ -42,15 +43,13 @@ class OwnerWatchTest {
         Thread waiting;
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {
             assertThat(owner.tryLock()).isNotNull();
-            waiting =
-                    Thread.startVirtualThread(() -> {
-                        try {
-                            OwnerWatch.await(
-                                    InputStream.nullInputStream(), Optional.of(stay), INTERVAL);
-                        } catch (InterruptedException e) {
-                            Thread.currentThread().interrupt();
-                        }
-                    });
+            waiting = Thread.startVirtualThread(() -> {
+                try {
+                    OwnerWatch.await(InputStream.nullInputStream(), Optional.of(stay), INTERVAL);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
             while (waiting.getState() != Thread.State.TIMED_WAITING) {
                 Thread.onSpinWait();
             }

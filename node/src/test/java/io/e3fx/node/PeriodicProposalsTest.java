@@ -35,19 +35,16 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class PeriodicProposalsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Membership ONE =
-            Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final MemberId SELF = ONE.members().getFirst().id();
     private static final Command.Publish PUBLICATION =
-            new Command.Publish(
-                    SELF, "a", List.of(new MemberUrl("http://h:2")), new DataId(1), 1, NOW);
+            new Command.Publish(SELF, "a", List.of(new MemberUrl("http://h:2")), new DataId(1), 1, NOW);
     private static final Command<?> SETTLE = new Command.DecideClusterVersion("3.4.0", NOW);
 
     private final Cluster cluster = new Cluster();
     private volatile Instant now = NOW;
     private final PeriodicProposals proposals =
-            new PeriodicProposals(
-                    cluster, () -> now, PUBLICATION, () -> {}, v3(cluster), Duration.ofMillis(10));
+            new PeriodicProposals(cluster, () -> now, PUBLICATION, () -> {}, v3(cluster), Duration.ofMillis(10));
 
     private static V3PeriodicProposals v3(Consensus consensus) {
         return new V3PeriodicProposals(
@@ -93,11 +90,8 @@ class PeriodicProposalsTest {
     @Test
     void whatNeverExpiresIsNeverDue() {
         settled();
-        cluster.apply(
-                new Command.OfKey(
-                        new KeyCommand.Set(
-                                KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.NEVER),
-                        NOW));
+        cluster.apply(new Command.OfKey(
+                new KeyCommand.Set(KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.NEVER), NOW));
         now = Instant.MAX;
         proposals.tick();
         assertThat(cluster.proposed).isEmpty();
@@ -153,8 +147,7 @@ class PeriodicProposalsTest {
     void anExceptionDoesNotStopTheTicker() throws Exception {
         cluster.faults.set(3);
         proposals.start();
-        assertThat(List.of(cluster.take(), cluster.take()))
-                .containsExactlyInAnyOrder(PUBLICATION, SETTLE);
+        assertThat(List.of(cluster.take(), cluster.take())).containsExactlyInAnyOrder(PUBLICATION, SETTLE);
         assertThat(cluster.faults).hasValueLessThanOrEqualTo(0);
     }
 
@@ -169,7 +162,12 @@ class PeriodicProposalsTest {
         cluster.await(PUBLICATION);
         cluster.land();
         assertThat(ONE.member(SELF).orElseThrow().clientUrls()).isEmpty();
-        assertThat(cluster.applied().state().membership().member(SELF).orElseThrow().clientUrls())
+        assertThat(cluster.applied()
+                        .state()
+                        .membership()
+                        .member(SELF)
+                        .orElseThrow()
+                        .clientUrls())
                 .isEqualTo(PUBLICATION.clientUrls());
         // The ticker has one thread: what comes next shows that nothing was published in between.
         cluster.role = Leadership.Role.LEADER;
@@ -199,15 +197,11 @@ class PeriodicProposalsTest {
 
     private static Command<?> expiring(String key, long ttlSeconds) {
         return new Command.OfKey(
-                new KeyCommand.Set(
-                        KeyPath.of(key),
-                        new Content.Value(Bytes.of("1")),
-                        Expiry.after(ttlSeconds, NOW)),
+                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("1")), Expiry.after(ttlSeconds, NOW)),
                 NOW);
     }
 
-    private record Waiting<R>(
-            Command<R> command, CompletableFuture<Consensus.Committed<R>> result) {}
+    private record Waiting<R>(Command<R> command, CompletableFuture<Consensus.Committed<R>> result) {}
 
     /** Keeps what is proposed until the test says what becomes of it. */
     private static final class Cluster implements Consensus {
@@ -248,8 +242,7 @@ class PeriodicProposalsTest {
         }
 
         void apply(Command<?> command) {
-            applied =
-                    new Applied(applied.state().apply(command).next(), applied.raftIndex() + 1, 1);
+            applied = new Applied(applied.state().apply(command).next(), applied.raftIndex() + 1, 1);
         }
 
         /** The oldest proposal is applied. */

@@ -49,18 +49,15 @@ public final class RawClient implements AutoCloseable {
 
     /** Sends a request without a body; {@code headers} are whole lines. */
     public RawClient send(String method, String target, String... headers) throws IOException {
-        StringBuilder request =
-                new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\n");
+        StringBuilder request = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\n");
         for (String header : headers) {
             request.append(header).append("\r\n");
         }
         return sendRaw(request + "\r\n");
     }
 
-    public RawClient sendForm(String method, String target, String form, String... headers)
-            throws IOException {
-        StringBuilder request =
-                new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\n");
+    public RawClient sendForm(String method, String target, String form, String... headers) throws IOException {
+        StringBuilder request = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: x\r\n");
         for (String header : headers) {
             request.append(header).append("\r\n");
         }
@@ -69,8 +66,7 @@ public final class RawClient implements AutoCloseable {
         return sendRaw(request + form);
     }
 
-    public RawClient sendJson(String method, String target, String json, String... headers)
-            throws IOException {
+    public RawClient sendJson(String method, String target, String json, String... headers) throws IOException {
         String[] more = Arrays.copyOf(headers, headers.length + 1);
         more[headers.length] = "Content-Length: " + json.getBytes(UTF_8).length;
         return send(method, target, more).sendRaw(json);
@@ -86,8 +82,7 @@ public final class RawClient implements AutoCloseable {
         Answer head = head();
         if (head.headers().containsKey("Content-Length")) {
             int length = Integer.parseInt(head.header("Content-Length"));
-            return new Answer(
-                    head.status(), head.headers(), new String(in.readNBytes(length), UTF_8));
+            return new Answer(head.status(), head.headers(), new String(in.readNBytes(length), UTF_8));
         }
         StringBuilder body = new StringBuilder();
         for (String chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {

@@ -22,12 +22,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class V3PeriodicProposalsTest {
-    private static final Membership ONE =
-            Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final MemberId SELF = ONE.members().getFirst().id();
 
-    private final InMemoryConsensus consensus =
-            new InMemoryConsensus(SELF, State.founding(ONE), new Nobody());
+    private final InMemoryConsensus consensus = new InMemoryConsensus(SELF, State.founding(ONE), new Nobody());
 
     @Test
     void memberTellsItsQuotaOnceTheDataHasAPlaceForIt() {

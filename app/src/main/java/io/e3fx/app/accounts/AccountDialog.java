@@ -49,7 +49,9 @@ final class AccountDialog extends RequestDialog {
         super(
                 page.host().window(),
                 kind.isRemoval() ? Icon.DELETE : Icon.USERS,
-                page.text("accounts." + kind + ".title", kind.about(model.chosenProperty().get())),
+                page.text(
+                        "accounts." + kind + ".title",
+                        kind.about(model.chosenProperty().get())),
                 button(page.text("accounts." + kind + ".action"), ButtonBar.ButtonData.OK_DONE),
                 button(page.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.page = page;
@@ -128,33 +130,31 @@ final class AccountDialog extends RequestDialog {
         String about = kind.about(chosen);
         return switch (kind) {
             case ENABLE ->
-                    page.context()
-                            .texts()
-                            .join(
-                                    page.text("accounts.ENABLE.sentence"),
-                                    page.text(
-                                            now.user(Role.ROOT).isPresent()
-                                                    ? "accounts.ENABLE.root"
-                                                    : "accounts.ENABLE.noRoot"));
+                page.context()
+                        .texts()
+                        .join(
+                                page.text("accounts.ENABLE.sentence"),
+                                page.text(
+                                        now.user(Role.ROOT).isPresent()
+                                                ? "accounts.ENABLE.root"
+                                                : "accounts.ENABLE.noRoot"));
             case REMOVE_ROLE -> {
-                List<String> users =
-                        now.users().stream()
-                                .filter(user -> user.roles().contains(about))
-                                .map(User::name)
-                                .toList();
-                yield page.text(
-                        "accounts.REMOVE_ROLE.sentence", users.size(), String.join(", ", users));
+                List<String> users = now.users().stream()
+                        .filter(user -> user.roles().contains(about))
+                        .map(User::name)
+                        .toList();
+                yield page.text("accounts.REMOVE_ROLE.sentence", users.size(), String.join(", ", users));
             }
             case FORBID ->
-                    page.text(
-                            "accounts.FORBID.sentence",
-                            about,
-                            chosen.line()
-                                    .flatMap(AccountSelection.Line::permission)
-                                    .map(one -> AccountsView.words(one, page.context().texts()))
-                                    .orElse(""));
-            case DISABLE, SIGN_IN, REMOVE_USER, SET_PASSWORD ->
-                    page.text("accounts." + kind + ".sentence", about);
+                page.text(
+                        "accounts.FORBID.sentence",
+                        about,
+                        chosen.line()
+                                .flatMap(AccountSelection.Line::permission)
+                                .map(one ->
+                                        AccountsView.words(one, page.context().texts()))
+                                .orElse(""));
+            case DISABLE, SIGN_IN, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
             case ADD_USER, SET_ROLES, ADD_ROLE, ALLOW -> "";
         };
     }
@@ -181,31 +181,26 @@ final class AccountDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        AccountForm form =
-                new AccountForm(
-                        name.getText().strip(),
-                        password.getText(),
-                        again.getText(),
-                        roles.getChildren().stream()
-                                .map(CheckBox.class::cast)
-                                .filter(CheckBox::isSelected)
-                                .map(CheckBox::getText)
-                                .collect(Collectors.toSet()),
-                        permission.permission());
+        AccountForm form = new AccountForm(
+                name.getText().strip(),
+                password.getText(),
+                again.getText(),
+                roles.getChildren().stream()
+                        .map(CheckBox.class::cast)
+                        .filter(CheckBox::isSelected)
+                        .map(CheckBox::getText)
+                        .collect(Collectors.toSet()),
+                permission.permission());
         Optional<Wrong> wrong = form.wrong(kind, chosen.accounts().orElse(Accounts.UNKNOWN));
         if (wrong.isPresent()) {
             refuse(page.text("accounts.wrong." + wrong.get()));
             return;
         }
         action().setDisable(true);
-        Consumer<Optional<Problem>> answered =
-                why ->
-                        why.ifPresentOrElse(
-                                problem -> refuse(sentence(problem)),
-                                () -> {
-                                    close();
-                                    done.accept(form);
-                                });
+        Consumer<Optional<Problem>> answered = why -> why.ifPresentOrElse(problem -> refuse(sentence(problem)), () -> {
+            close();
+            done.accept(form);
+        });
         if (kind == Action.SIGN_IN) {
             model.signIn(AccountsTool.as(page, form.credentials(), chosen), answered);
         } else {

@@ -25,8 +25,7 @@ import java.util.Set;
  * @param roles those that the user shall have
  * @param permission what the role shall allow
  */
-record AccountForm(
-        String name, String password, String again, Set<String> roles, Permission permission) {
+record AccountForm(String name, String password, String again, Set<String> roles, Permission permission) {
 
     /** What is wrong with it. */
     enum Wrong {
@@ -68,18 +67,15 @@ record AccountForm(
     }
 
     private Optional<Wrong> wrongPassword() {
-        return noPassword()
-                .or(() -> password.equals(again) ? Optional.empty() : Optional.of(Wrong.DIFFERENT));
+        return noPassword().or(() -> password.equals(again) ? Optional.empty() : Optional.of(Wrong.DIFFERENT));
     }
 
     private Optional<Wrong> wrongKeys() {
         return switch (permission.keys()) {
             case Keys.Key(String key) when key.isEmpty() -> Optional.of(Wrong.KEYS);
             case Keys.Range(String first, String end)
-                    when !end.isEmpty()
-                            && Arrays.compareUnsigned(ByteText.bytes(first), ByteText.bytes(end))
-                                    >= 0 ->
-                    Optional.of(Wrong.ORDER);
+            when !end.isEmpty() && Arrays.compareUnsigned(ByteText.bytes(first), ByteText.bytes(end)) >= 0 ->
+                Optional.of(Wrong.ORDER);
             case Keys.Key _, Keys.Prefix _, Keys.Range _ -> Optional.empty();
         };
     }
@@ -98,22 +94,15 @@ record AccountForm(
                 changes.addAll(granting(new User(name, List.of())));
                 yield changes;
             }
-            case SET_PASSWORD ->
-                    List.of(new AccountChange.SetPassword(new Credentials(user, password)));
+            case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
             case SET_ROLES -> granting(chosen.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
-            case ADD_ROLE ->
-                    List.of(
-                            new AccountChange.AddRole(name),
-                            new AccountChange.Allow(name, permission));
+            case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.Allow(name, permission));
             case ALLOW -> List.of(new AccountChange.Allow(role, permission));
             case FORBID ->
-                    List.of(
-                            new AccountChange.Forbid(
-                                    role,
-                                    chosen.line()
-                                            .flatMap(AccountSelection.Line::permission)
-                                            .orElseThrow()));
+                List.of(new AccountChange.Forbid(
+                        role,
+                        chosen.line().flatMap(AccountSelection.Line::permission).orElseThrow()));
             case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
         };
     }
@@ -143,10 +132,7 @@ record AccountForm(
         Credentials root = new Credentials(Role.ROOT, password);
         Optional<User> user = now.user(Role.ROOT);
         List<AccountChange> changes = new ArrayList<>();
-        changes.add(
-                user.isPresent()
-                        ? new AccountChange.SetPassword(root)
-                        : new AccountChange.AddUser(root));
+        changes.add(user.isPresent() ? new AccountChange.SetPassword(root) : new AccountChange.AddUser(root));
         if (now.role(Role.ROOT).isEmpty()) {
             changes.add(new AccountChange.AddRole(Role.ROOT));
         }

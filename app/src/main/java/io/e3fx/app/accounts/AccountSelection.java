@@ -22,8 +22,7 @@ record AccountSelection(
 
     /** Nothing was read yet. */
     static AccountSelection nothing(Optional<String> asking) {
-        return new AccountSelection(
-                Optional.empty(), asking, false, Optional.empty(), Optional.empty());
+        return new AccountSelection(Optional.empty(), asking, false, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -113,9 +112,7 @@ record AccountSelection(
         if (user.filter(one -> one.name().equals(Role.ROOT)).isPresent()) {
             return Optional.of(Obstacle.ROOT_USER);
         }
-        return user.map(User::name).equals(asking)
-                ? Optional.of(Obstacle.ONESELF)
-                : Optional.empty();
+        return user.map(User::name).equals(asking) ? Optional.of(Obstacle.ONESELF) : Optional.empty();
     }
 
     private Optional<Obstacle> ofRole() {

@@ -34,16 +34,14 @@ public final class AccountsTool implements Tool {
     /** For the cluster of this page. */
     public AccountsTool(Page page) {
         this.page = page;
-        this.model =
-                new AccountsViewModel(
-                        page.cluster().session().accounts(), page.context().background());
+        this.model = new AccountsViewModel(
+                page.cluster().session().accounts(), page.context().background());
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         PageContext context = page.context();
-        AccountsView view =
-                new AccountsView(model, context.texts(), context.sentences(), this::ask);
+        AccountsView view = new AccountsView(model, context.texts(), context.sentences(), this::ask);
         panes.add(ID, page.text("accounts.title"), Icon.USERS, view);
         commands.on(OPEN, () -> panes.open(ID));
         subscriptions.add(view::close);
@@ -57,10 +55,7 @@ public final class AccountsTool implements Tool {
 
     private void ask(Action action) {
         AccountSelection chosen = model.chosenProperty().get();
-        Runnable dialog =
-                () ->
-                        new AccountDialog(page, action, model, form -> done(action, chosen, form))
-                                .show();
+        Runnable dialog = () -> new AccountDialog(page, action, model, form -> done(action, chosen, form)).show();
         if (action == Action.SIGN_IN) {
             dialog.run();
         } else {
@@ -70,8 +65,7 @@ public final class AccountsTool implements Tool {
 
     private void done(Action action, AccountSelection chosen, AccountForm form) {
         String name = form.name().isEmpty() ? action.about(chosen) : form.name();
-        boolean isOwnPassword =
-                action == Action.SET_PASSWORD && chosen.asking().equals(Optional.of(name));
+        boolean isOwnPassword = action == Action.SET_PASSWORD && chosen.asking().equals(Optional.of(name));
         if (action == Action.SIGN_IN) {
             page.host().open(as(page, form.credentials(), chosen));
         } else if (action == Action.ENABLE || isOwnPassword) {
@@ -85,9 +79,6 @@ public final class AccountsTool implements Tool {
 
     /** What it takes to see the cluster as this user. */
     static ClusterAccess as(Page page, Credentials who, AccountSelection chosen) {
-        return page.cluster()
-                .session()
-                .access()
-                .as(who, chosen.accounts().orElse(Accounts.UNKNOWN));
+        return page.cluster().session().access().as(who, chosen.accounts().orElse(Accounts.UNKNOWN));
     }
 }

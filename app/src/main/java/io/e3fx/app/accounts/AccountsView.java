@@ -52,8 +52,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
      *
      * @param ask asks a person what is needed to do this
      */
-    AccountsView(
-            AccountsViewModel model, Texts texts, ProblemTexts sentences, Consumer<Action> ask) {
+    AccountsView(AccountsViewModel model, Texts texts, ProblemTexts sentences, Consumer<Action> ask) {
         this.model = model;
         this.texts = texts;
         this.sentences = sentences;
@@ -64,35 +63,18 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         remark.setWrapText(true);
         buildUsers();
         buildRoles();
-        SplitPane split =
-                new SplitPane(
-                        half(
-                                users,
-                                Action.ADD_USER,
-                                Action.SET_PASSWORD,
-                                Action.SET_ROLES,
-                                Action.REMOVE_USER),
-                        half(
-                                roles,
-                                Action.ADD_ROLE,
-                                Action.ALLOW,
-                                Action.FORBID,
-                                Action.REMOVE_ROLE));
+        SplitPane split = new SplitPane(
+                half(users, Action.ADD_USER, Action.SET_PASSWORD, Action.SET_ROLES, Action.REMOVE_USER),
+                half(roles, Action.ADD_ROLE, Action.ALLOW, Action.FORBID, Action.REMOVE_ROLE));
         setMinHeight(0);
         split.setMinHeight(0);
-        setTop(
-                bar(
-                        state,
-                        Nodes.spacer(),
-                        button(Action.ENABLE),
-                        button(Action.DISABLE),
-                        button(Action.SIGN_IN)));
+        setTop(bar(state, Nodes.spacer(), button(Action.ENABLE), button(Action.DISABLE), button(Action.SIGN_IN)));
         setCenter(split);
         setBottom(remark);
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
         subscriptions.add(model.chosenProperty().subscribe(this::show));
-        subscriptions.add(
-                model.problemProperty().subscribe(_ -> showRemark(model.chosenProperty().get())));
+        subscriptions.add(model.problemProperty()
+                .subscribe(_ -> showRemark(model.chosenProperty().get())));
     }
 
     @Override
@@ -116,9 +98,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     }
 
     private Button button(Action action) {
-        Button button =
-                Nodes.button(
-                        icon(action), texts.get("accounts." + action), () -> ask.accept(action));
+        Button button = Nodes.button(icon(action), texts.get("accounts." + action), () -> ask.accept(action));
         button.setId("accounts-" + action);
         button.setMinWidth(USE_PREF_SIZE);
         buttons.put(action, button);
@@ -142,44 +122,35 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         build(users, "users");
         users.getColumns().add(column("user", 140, User::name));
         users.getColumns().add(column("roles", 220, user -> String.join(", ", user.roles())));
-        users.getSelectionModel()
-                .selectedItemProperty()
-                .subscribe(user -> {
-                    if (!isShowing && user != null) {
-                        model.choose(user);
-                    }
-                });
+        users.getSelectionModel().selectedItemProperty().subscribe(user -> {
+            if (!isShowing && user != null) {
+                model.choose(user);
+            }
+        });
     }
 
     private void buildRoles() {
         build(roles, "roles");
         roles.getColumns().add(column("role", 120, line -> line.role().name()));
         roles.getColumns()
-                .add(
-                        column(
-                                "access",
-                                130,
-                                line ->
-                                        line.permission()
-                                                .map(one ->
-                                                        texts.get("accounts.may." + one.access()))
-                                                .orElse(texts.get("accounts.may.nothing"))));
+                .add(column(
+                        "access",
+                        130,
+                        line -> line.permission()
+                                .map(one -> texts.get("accounts.may." + one.access()))
+                                .orElse(texts.get("accounts.may.nothing"))));
         roles.getColumns()
-                .add(
-                        column(
-                                "keys",
-                                200,
-                                line ->
-                                        line.permission()
-                                                .map(one -> words(one.keys(), texts))
-                                                .orElse("")));
-        roles.getSelectionModel()
-                .selectedItemProperty()
-                .subscribe(line -> {
-                    if (!isShowing && line != null) {
-                        model.choose(line);
-                    }
-                });
+                .add(column(
+                        "keys",
+                        200,
+                        line -> line.permission()
+                                .map(one -> words(one.keys(), texts))
+                                .orElse("")));
+        roles.getSelectionModel().selectedItemProperty().subscribe(line -> {
+            if (!isShowing && line != null) {
+                model.choose(line);
+            }
+        });
     }
 
     private <T> void build(TableView<T> table, String name) {
@@ -202,9 +173,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
 
     /** What is allowed, in a line. */
     static String words(Permission permission, Texts texts) {
-        return texts.get("accounts.may." + permission.access())
-                + ": "
-                + words(permission.keys(), texts);
+        return texts.get("accounts.may." + permission.access()) + ": " + words(permission.keys(), texts);
     }
 
     private static String words(Keys keys, Texts texts) {
@@ -212,10 +181,8 @@ final class AccountsView extends BorderPane implements AutoCloseable {
             case Keys.Key(String name) -> name;
             case Keys.Prefix(String start) when start.isEmpty() -> texts.get("accounts.keys.all");
             case Keys.Prefix(String start) -> texts.get("accounts.keys.PREFIX.words", start);
-            case Keys.Range(String first, String end) when end.isEmpty() ->
-                    texts.get("accounts.keys.from", first);
-            case Keys.Range(String first, String end) ->
-                    texts.get("accounts.keys.RANGE.words", first, end);
+            case Keys.Range(String first, String end) when end.isEmpty() -> texts.get("accounts.keys.from", first);
+            case Keys.Range(String first, String end) -> texts.get("accounts.keys.RANGE.words", first, end);
         };
     }
 
@@ -250,8 +217,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
             table.getSelectionModel().clearSelection();
             chosen.ifPresent(table.getSelectionModel()::select);
         }
-        ((Label) table.getPlaceholder())
-                .setText(items.isPresent() ? texts.get("accounts.nobody") : "");
+        ((Label) table.getPlaceholder()).setText(items.isPresent() ? texts.get("accounts.nobody") : "");
     }
 
     /** Why something can't be done, where more is in the way than that nothing is chosen. */

@@ -28,8 +28,7 @@ public final class AccountsViewModel implements AutoCloseable {
     private final Background background;
     private final Latest reading;
     private final ReadOnlyObjectWrapper<AccountSelection> chosen;
-    private final ReadOnlyObjectWrapper<Optional<Problem>> problem =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
     private boolean isWatched;
 
     /** Knows nobody yet. */
@@ -53,11 +52,9 @@ public final class AccountsViewModel implements AutoCloseable {
     /** What the roles allow, one line for each permission. */
     static List<Line> lines(Accounts accounts) {
         return accounts.roles().stream()
-                .flatMap(role ->
-                        role.permissions().isEmpty()
-                                ? Stream.of(new Line(role, Optional.empty()))
-                                : role.permissions().stream()
-                                        .map(one -> new Line(role, Optional.of(one))))
+                .flatMap(role -> role.permissions().isEmpty()
+                        ? Stream.of(new Line(role, Optional.empty()))
+                        : role.permissions().stream().map(one -> new Line(role, Optional.of(one))))
                 .toList();
     }
 
@@ -74,33 +71,19 @@ public final class AccountsViewModel implements AutoCloseable {
     /** Says whether the connection changes nothing. */
     public void setReadOnly(boolean isReadOnly) {
         AccountSelection now = chosen.get();
-        chosen.set(
-                new AccountSelection(
-                        now.accounts(), now.asking(), isReadOnly, now.user(), now.line()));
+        chosen.set(new AccountSelection(now.accounts(), now.asking(), isReadOnly, now.user(), now.line()));
     }
 
     /** Looks at a user. */
     void choose(User user) {
         AccountSelection now = chosen.get();
-        chosen.set(
-                new AccountSelection(
-                        now.accounts(),
-                        now.asking(),
-                        now.isReadOnly(),
-                        Optional.of(user),
-                        now.line()));
+        chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), Optional.of(user), now.line()));
     }
 
     /** Looks at what a role allows. */
     void choose(Line line) {
         AccountSelection now = chosen.get();
-        chosen.set(
-                new AccountSelection(
-                        now.accounts(),
-                        now.asking(),
-                        now.isReadOnly(),
-                        now.user(),
-                        Optional.of(line)));
+        chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), now.user(), Optional.of(line)));
     }
 
     /**
@@ -109,15 +92,12 @@ public final class AccountsViewModel implements AutoCloseable {
      * @param done told what is in the way; nothing when all is done
      */
     void apply(List<AccountChange> changes, Consumer<? super Optional<Problem>> done) {
-        var _ =
-                background.runInterruptibly(
-                        () -> cluster.apply(changes),
-                        why -> {
-                            done.accept(why);
-                            if (isWatched) {
-                                read(Duration.ZERO);
-                            }
-                        });
+        var _ = background.runInterruptibly(() -> cluster.apply(changes), why -> {
+            done.accept(why);
+            if (isWatched) {
+                read(Duration.ZERO);
+            }
+        });
     }
 
     /**
@@ -144,13 +124,12 @@ public final class AccountsViewModel implements AutoCloseable {
             case Result.Done<Accounts>(Accounts accounts) -> {
                 problem.set(Optional.empty());
                 AccountSelection now = chosen.get();
-                chosen.set(
-                        new AccountSelection(
-                                Optional.of(accounts),
-                                now.asking(),
-                                now.isReadOnly(),
-                                now.user().flatMap(user -> accounts.user(user.name())),
-                                now.line().flatMap(line -> same(line, accounts))));
+                chosen.set(new AccountSelection(
+                        Optional.of(accounts),
+                        now.asking(),
+                        now.isReadOnly(),
+                        now.user().flatMap(user -> accounts.user(user.name())),
+                        now.line().flatMap(line -> same(line, accounts))));
             }
             case Result.Failed<Accounts>(Problem why) -> problem.set(Optional.of(why));
         }
@@ -161,10 +140,9 @@ public final class AccountsViewModel implements AutoCloseable {
 
     /** The line of the same role and keys, or another one of the role. */
     private static Optional<Line> same(Line line, Accounts accounts) {
-        List<Line> ofRole =
-                lines(accounts).stream()
-                        .filter(one -> one.role().name().equals(line.role().name()))
-                        .toList();
+        List<Line> ofRole = lines(accounts).stream()
+                .filter(one -> one.role().name().equals(line.role().name()))
+                .toList();
         Optional<Permission.Keys> keys = line.permission().map(Permission::keys);
         return ofRole.stream()
                 .filter(one -> one.permission().map(Permission::keys).equals(keys))

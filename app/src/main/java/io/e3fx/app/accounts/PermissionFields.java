@@ -40,12 +40,7 @@ final class PermissionFields extends VBox {
     PermissionFields(Texts texts, ApiVersion api, String start) {
         this.texts = texts;
         getStyleClass().add("dialog-body");
-        kind =
-                choice(
-                        "accounts.keys.",
-                        api == ApiVersion.V2
-                                ? List.of(Kind.KEY, Kind.PREFIX)
-                                : List.of(Kind.values()));
+        kind = choice("accounts.keys.", api == ApiVersion.V2 ? List.of(Kind.KEY, Kind.PREFIX) : List.of(Kind.values()));
         kind.setId("accounts-kind");
         kind.setValue(Kind.PREFIX);
         kind.setAccessibleText(texts.get("accounts.keys"));
@@ -89,18 +84,17 @@ final class PermissionFields extends VBox {
         ChoiceBox<T> choice = new ChoiceBox<>();
         choice.getItems().setAll(values);
         choice.setMinWidth(USE_PREF_SIZE);
-        choice.setConverter(
-                new StringConverter<>() {
-                    @Override
-                    public String toString(T value) {
-                        return value == null ? "" : texts.get(name + value);
-                    }
+        choice.setConverter(new StringConverter<>() {
+            @Override
+            public String toString(T value) {
+                return value == null ? "" : texts.get(name + value);
+            }
 
-                    @Override
-                    public T fromString(String text) {
-                        throw new UnsupportedOperationException("a choice is not typed");
-                    }
-                });
+            @Override
+            public T fromString(String text) {
+                throw new UnsupportedOperationException("a choice is not typed");
+            }
+        });
         return choice;
     }
 }

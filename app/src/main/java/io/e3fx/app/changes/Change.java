@@ -54,18 +54,15 @@ public record Change(
         if (before.isEmpty() || before.get().isDirectory() != isDirectory) {
             return isDirectory ? Kind.DIRECTORY_CREATED : Kind.KEY_CREATED;
         }
-        return isDirectory || before.get().value().equals(after.get().value())
-                ? Kind.TIME_CHANGED
-                : Kind.VALUE_CHANGED;
+        return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TIME_CHANGED : Kind.VALUE_CHANGED;
     }
 
     /** What a member answered to a write. */
     static Change of(Event event, Instant at) {
         boolean isRemoval = event.action().isRemoval();
-        boolean isOtherKind =
-                !isRemoval
-                        && event.prevNode().isPresent()
-                        && event.prevNode().get().isDirectory() != event.node().isDirectory();
+        boolean isOtherKind = !isRemoval
+                && event.prevNode().isPresent()
+                && event.prevNode().get().isDirectory() != event.node().isDirectory();
         return new Change(
                 at,
                 event.action(),
@@ -96,37 +93,24 @@ public record Change(
     /** The same for one that was sent as it is. */
     static Change unknown(Action action, String key, Instant at) {
         return new Change(
-                at,
-                action,
-                key,
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
+                at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
     }
 
     /** The request that makes this change where things stand as they did; absent when that is not known. */
     Optional<Write> request() {
         if (after.isEmpty()) {
-            return before.map(node ->
-                    node.isDirectory()
-                            ? new Write.DeleteTree(key)
-                            : new Write.DeleteIf(key, same(node)));
+            return before.map(
+                    node -> node.isDirectory() ? new Write.DeleteTree(key) : new Write.DeleteIf(key, same(node)));
         }
         KeyNode node = after.get();
         Ttl ttl = node.sameTtl();
         boolean isNew = before.isEmpty() || before.get().isDirectory() != node.isDirectory();
         if (node.isDirectory()) {
-            return Optional.of(
-                    isNew
-                            ? new Write.CreateDirectory(key, ttl)
-                            : new Write.UpdateDirectory(key, ttl));
+            return Optional.of(isNew ? new Write.CreateDirectory(key, ttl) : new Write.UpdateDirectory(key, ttl));
         }
         String value = node.value().orElse("");
         return Optional.of(
-                isNew
-                        ? new Write.Create(key, value, ttl)
-                        : new Write.Swap(key, value, ttl, same(before.get())));
+                isNew ? new Write.Create(key, value, ttl) : new Write.Swap(key, value, ttl, same(before.get())));
     }
 
     private static Condition same(KeyNode node) {

@@ -34,8 +34,7 @@ public final class ChangeTexts {
     /** How an entry stands. */
     String state(JournalEntry entry) {
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
-        boolean isDone =
-                entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED);
+        boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED);
         if (isUndone) {
             return texts.get(isDone ? "changes.state.partly" : "changes.state.undone");
         }
@@ -64,7 +63,7 @@ public final class ChangeTexts {
     public String trouble(TaskFailure failure) {
         return switch (failure) {
             case TaskFailure.Changed(var _, var _, var now) ->
-                    texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
+                texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
             case TaskFailure.InTheWay(var _, KeyNode there) -> inTheWay(there, texts);
             case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
@@ -72,19 +71,15 @@ public final class ChangeTexts {
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
             case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
-            case TaskFailure.Impossible(var _, UndoRefusal obstacle) ->
-                    texts.get("obstacle." + obstacle);
+            case TaskFailure.Impossible(var _, UndoRefusal obstacle) -> texts.get("obstacle." + obstacle);
             case TaskFailure.Failed(var _, var problem) -> sentences.apply(problem);
-            case TaskFailure.Unknown _ ->
-                    sentences.apply(new io.e3fx.app.session.Problem.Unknown(""));
+            case TaskFailure.Unknown _ -> sentences.apply(new io.e3fx.app.session.Problem.Unknown(""));
         };
     }
 
     /** Why something can not be made where this is, or below it. */
     public static String inTheWay(KeyNode there, Texts texts) {
-        return texts.get(
-                there.isDirectory() ? "trouble.directory" : "trouble.key",
-                KeyNames.text(there.key()));
+        return texts.get(there.isDirectory() ? "trouble.directory" : "trouble.key", KeyNames.text(there.key()));
     }
 
     static Icon icon(JournalEntry entry) {

@@ -37,15 +37,10 @@ final class ChangedDialog extends RequestDialog {
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(
-                texts.get(
-                        "changes.conflict.sides",
-                        side(changed.wanted(), texts),
-                        side(changed.now(), texts)),
+                texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
-        content()
-                .getChildren()
-                .addAll(Nodes.label(changed.key(), "dialog-path"), sentence, comparison);
+        content().getChildren().addAll(Nodes.label(changed.key(), "dialog-path"), sentence, comparison);
         widen();
         onClosed(comparison::close);
     }
@@ -61,12 +56,9 @@ final class ChangedDialog extends RequestDialog {
     }
 
     private static String side(Optional<KeyNode> node, Texts texts) {
-        return node.map(there ->
-                        texts.get(
-                                there.isDirectory()
-                                        ? "changes.conflict.directory"
-                                        : "changes.conflict.value",
-                                Texts.number(there.modifiedIndex())))
+        return node.map(there -> texts.get(
+                        there.isDirectory() ? "changes.conflict.directory" : "changes.conflict.value",
+                        Texts.number(there.modifiedIndex())))
                 .orElseGet(() -> texts.get("changes.conflict.nothing"));
     }
 }

@@ -23,12 +23,10 @@ import javafx.scene.control.TextInputControl;
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
     /** Takes the newest change back. */
-    public static final AppCommand UNDO =
-            new AppCommand("undo", Icon.REVERT, "Shortcut+Z", AppCommand.Place.EDIT);
+    public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, "Shortcut+Z", AppCommand.Place.EDIT);
 
     /** Does again what was taken back last. */
-    public static final AppCommand REDO =
-            new AppCommand("redo", Icon.RESTART, "Shortcut+Y", AppCommand.Place.EDIT);
+    public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, "Shortcut+Y", AppCommand.Place.EDIT);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(UNDO, REDO);
@@ -49,12 +47,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         copies = new CopyCommands(page);
         PageContext context = page.context();
         ChangeTexts texts = new ChangeTexts(context.texts(), context.sentences());
-        changesView =
-                new ChangesView(
-                        changes,
-                        texts,
-                        this,
-                        new ComparisonView(context.background(), context.texts()));
+        changesView = new ChangesView(changes, texts, this, new ComparisonView(context.background(), context.texts()));
         tasksView = new TasksView(tasks, texts);
     }
 
@@ -64,13 +57,9 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 .on(REDO, () -> takeNextOrTypedText(Direction.REDO));
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, changesView);
         StringProperty title = panes.add("tasks", page.text("tasks.title"), Icon.CHECK, tasksView);
-        subscriptions.add(
-                tasks.runningCountProperty()
-                        .subscribe(count ->
-                                title.set(
-                                        count.intValue() == 0
-                                                ? page.text("tasks.title")
-                                                : page.text("tasks.title.running", count))));
+        subscriptions.add(tasks.runningCountProperty()
+                .subscribe(count -> title.set(
+                        count.intValue() == 0 ? page.text("tasks.title") : page.text("tasks.title.running", count))));
     }
 
     @Override
@@ -110,14 +99,16 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         boolean isUndo = direction == Direction.UNDO;
         Node focused = page.host().window().getScene().getFocusOwner();
         switch (focused) {
-            case TextInputControl field when field.isEditable() -> {
+            case TextInputControl field
+            when field.isEditable() -> {
                 if (isUndo) {
                     field.undo();
                 } else {
                     field.redo();
                 }
             }
-            case UndoableText area when area.isEditable() -> {
+            case UndoableText area
+            when area.isEditable() -> {
                 if (isUndo) {
                     area.undo();
                 } else {

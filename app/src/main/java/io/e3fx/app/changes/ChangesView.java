@@ -64,8 +64,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
      * @param actions what is asked of the window around it
      * @param comparison shows what a change makes of a value; closed with this
      */
-    public ChangesView(
-            ChangesViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
+    public ChangesView(ChangesViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
         this.actions = actions;
         this.texts = texts;
         getStyleClass().add("changes");
@@ -87,16 +86,12 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
             part.setMinHeight(0);
         }
         split.setDividerPositions(0.55);
-        empty.say(
-                Icon.HISTORY,
-                texts.get("changes.empty.title"),
-                texts.get("changes.empty.sentence"));
+        empty.say(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.journalProperty().subscribe(this::show));
-        subscriptions.add(
-                table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
     }
 
     @Override
@@ -116,35 +111,29 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         table.setAccessibleText(texts.get("changes.accessible"));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.getColumns()
-                .add(
-                        column(
-                                "changes.column.time",
-                                95,
-                                entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault()))));
-        TableColumn<JournalEntry, String> action =
-                column("changes.column.action", 150, texts::action);
+                .add(column(
+                        "changes.column.time",
+                        95,
+                        entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault()))));
+        TableColumn<JournalEntry, String> action = column("changes.column.action", 150, texts::action);
         action.setCellFactory(_ -> new ActionCell());
         table.getColumns().add(action);
-        table.getColumns().add(column("changes.column.key", 260, entry -> entry.label().subject()));
         table.getColumns()
-                .add(
-                        column(
-                                "changes.column.count",
-                                75,
-                                entry -> Texts.number(entry.items().size())));
+                .add(column("changes.column.key", 260, entry -> entry.label().subject()));
         table.getColumns()
-                .add(
-                        column(
-                                "changes.column.index",
-                                80,
-                                entry ->
-                                        Texts.number(
-                                                entry.items().getLast().change().modifiedIndex())));
+                .add(column(
+                        "changes.column.count",
+                        75,
+                        entry -> Texts.number(entry.items().size())));
+        table.getColumns()
+                .add(column(
+                        "changes.column.index",
+                        80,
+                        entry -> Texts.number(entry.items().getLast().change().modifiedIndex())));
         table.getColumns().add(column("changes.column.state", 110, texts::state));
     }
 
-    private TableColumn<JournalEntry, String> column(
-            String name, double width, Function<JournalEntry, String> text) {
+    private TableColumn<JournalEntry, String> column(String name, double width, Function<JournalEntry, String> text) {
         TableColumn<JournalEntry, String> column = new TableColumn<>(texts.get(name));
         column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
         column.setPrefWidth(width);
@@ -155,10 +144,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
 
     /** The newest entry stays chosen as others follow, unless a person has chosen another one. */
     private void show(Journal journal) {
-        Optional<Long> other =
-                table.getSelectionModel().getSelectedIndex() > 0
-                        ? chosen().map(JournalEntry::number)
-                        : Optional.empty();
+        Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
+                ? chosen().map(JournalEntry::number)
+                : Optional.empty();
         table.getItems().setAll(journal.entries().reversed());
         other.flatMap(journal::entry)
                 .ifPresentOrElse(
@@ -175,12 +163,11 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private void showChosen() {
         Optional<JournalEntry> chosen = chosen();
         details.show(chosen);
-        undo.setDisable(
-                chosen.filter(entry ->
-                                entry.hasAny(JournalEntry.State.DONE)
-                                        || entry.hasAny(JournalEntry.State.REFUSED))
-                        .isEmpty());
-        redo.setDisable(chosen.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());
+        undo.setDisable(chosen.filter(
+                        entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED))
+                .isEmpty());
+        redo.setDisable(
+                chosen.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());
     }
 
     private void take(Direction direction) {

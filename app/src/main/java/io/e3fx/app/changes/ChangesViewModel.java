@@ -65,14 +65,8 @@ public final class ChangesViewModel {
         JournalLimits limits = JournalLimits.defaults();
         keeper = new JournalKeeper(limits, this::changed);
         journal = new ReadOnlyObjectWrapper<>(keeper.journal());
-        keys =
-                new JournaledKeys(
-                        cluster,
-                        keeper,
-                        limits,
-                        clock,
-                        event -> background.mailbox().post(() -> silent.accept(event)),
-                        own);
+        keys = new JournaledKeys(
+                cluster, keeper, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
     }
 
     /** The keys of the cluster; what is written through them is remembered. */
@@ -94,8 +88,7 @@ public final class ChangesViewModel {
     public void takeNext(Direction direction, Talk talk) {
         Journal now = keeper.journal();
         Optional<JournalEntry> next = direction == Direction.UNDO ? now.nextUndo() : now.nextRedo();
-        next.ifPresentOrElse(
-                entry -> take(entry.number(), direction, talk), () -> talk.tellNothing(direction));
+        next.ifPresentOrElse(entry -> take(entry.number(), direction, talk), () -> talk.tellNothing(direction));
     }
 
     /** Takes this entry back or does it again; nothing while another one is under way. */
@@ -119,19 +112,15 @@ public final class ChangesViewModel {
     }
 
     private void start(JournalEntry entry, Direction direction, Talk talk) {
-        TaskLabel.Activity activity =
-                direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
+        TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         isUnderWay = true;
-        boolean isStarted =
-                tasks.start(
-                        new TaskLabel(activity, entry.label().subject()),
-                        monitor ->
-                                new UndoRun(keys.persistent(monitor::isCancelled), entry, direction)
-                                        .run(monitor),
-                        report -> {
-                            isUnderWay = false;
-                            talk.tell(direction, entry, report);
-                        });
+        boolean isStarted = tasks.start(
+                new TaskLabel(activity, entry.label().subject()),
+                monitor -> new UndoRun(keys.persistent(monitor::isCancelled), entry, direction).run(monitor),
+                report -> {
+                    isUnderWay = false;
+                    talk.tell(direction, entry, report);
+                });
         if (!isStarted) {
             isUnderWay = false;
             talk.tellBusy();
@@ -140,12 +129,10 @@ public final class ChangesViewModel {
 
     private void changed() {
         if (isPosted.compareAndSet(false, true)) {
-            background
-                    .mailbox()
-                    .post(() -> {
-                        isPosted.set(false);
-                        journal.set(keeper.journal());
-                    });
+            background.mailbox().post(() -> {
+                isPosted.set(false);
+                journal.set(keeper.journal());
+            });
         }
     }
 }

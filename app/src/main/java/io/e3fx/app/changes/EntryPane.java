@@ -76,9 +76,8 @@ public final class EntryPane extends VBox implements AutoCloseable {
         copyAs.getStyleClass().add(Styles.SMALL);
         for (Program program : Program.values()) {
             MenuItem choice = new MenuItem(texts.get("changes.copyAs." + program));
-            choice.setOnAction(_ ->
-                    item().flatMap(item -> item.change().request())
-                            .ifPresent(request -> actions.copyAs(request, program)));
+            choice.setOnAction(_ -> item().flatMap(item -> item.change().request())
+                    .ifPresent(request -> actions.copyAs(request, program)));
             copyAs.getItems().add(choice);
         }
         compare.setText(texts.get("changes.compare"));
@@ -95,12 +94,11 @@ public final class EntryPane extends VBox implements AutoCloseable {
 
     void show(Optional<JournalEntry> entry) {
         int chosen = items.getSelectionModel().getSelectedIndex();
-        boolean isSame =
-                entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number))
-                        && entry.isPresent();
+        boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
         entry.ifPresentOrElse(
-                now -> items.getItems().setAll(now.items()), () -> items.getItems().clear());
+                now -> items.getItems().setAll(now.items()),
+                () -> items.getItems().clear());
         Nodes.show(items, entry.filter(now -> now.items().size() > 1).isPresent());
         items.getSelectionModel().select(isSame && chosen >= 0 ? chosen : 0);
         showItem();
@@ -156,12 +154,11 @@ public final class EntryPane extends VBox implements AutoCloseable {
             value.setPrefRowCount(3);
             VBox.setVgrow(value, Priority.ALWAYS);
             HBox.setHgrow(this, Priority.ALWAYS);
-            copy =
-                    Nodes.iconButton(
-                            Icon.COPY,
-                            texts.get("changes.copy", texts.get(name)),
-                            () -> actions.copyValue(whole),
-                            Styles.SMALL);
+            copy = Nodes.iconButton(
+                    Icon.COPY,
+                    texts.get("changes.copy", texts.get(name)),
+                    () -> actions.copyValue(whole),
+                    Styles.SMALL);
             Label title = Nodes.label(texts.get(name), "section-title");
             title.setMinWidth(Label.USE_PREF_SIZE);
             HBox head = new HBox(title, facts, Nodes.spacer(), copy);
@@ -188,10 +185,9 @@ public final class EntryPane extends VBox implements AutoCloseable {
                 return texts.get("changes.nothing");
             }
             KeyNode there = node.get();
-            String what =
-                    there.isDirectory()
-                            ? texts.get("details.directory")
-                            : texts.get("changes.index", Texts.number(there.modifiedIndex()));
+            String what = there.isDirectory()
+                    ? texts.get("details.directory")
+                    : texts.get("changes.index", Texts.number(there.modifiedIndex()));
             return there.ttl()
                     .map(ttl -> what + ", " + texts.get("changes.ttl", Durations.text(ttl)))
                     .orElse(what);
@@ -209,12 +205,11 @@ public final class EntryPane extends VBox implements AutoCloseable {
                 return;
             }
             Change change = item.change();
-            String state =
-                    switch (item.state()) {
-                        case DONE -> "";
-                        case UNDONE -> ", " + texts.get("changes.state.undone");
-                        case REFUSED -> ", " + texts.get("changes.state.refused");
-                    };
+            String state = switch (item.state()) {
+                case DONE -> "";
+                case UNDONE -> ", " + texts.get("changes.state.undone");
+                case REFUSED -> ", " + texts.get("changes.state.refused");
+            };
             setText(change.key() + "   " + texts.kind(change.kind()) + state);
             setGraphic(new IconView(ChangeTexts.icon(change.kind())));
         }

@@ -52,8 +52,7 @@ public final class Journal {
 
     /** Nothing was changed yet. */
     public static Journal empty(JournalLimits limits) {
-        return new Journal(
-                limits, TreePVector.empty(), TreePVector.empty(), HashTreePMap.empty(), 0);
+        return new Journal(limits, TreePVector.empty(), TreePVector.empty(), HashTreePMap.empty(), 0);
     }
 
     /** Oldest first. */
@@ -101,8 +100,7 @@ public final class Journal {
             }
             next = entries.plus(at, JournalEntry.of(number, label, change));
         }
-        return new Journal(limits, next, TreePVector.empty(), restored, characters + change.size())
-                .trimmed();
+        return new Journal(limits, next, TreePVector.empty(), restored, characters + change.size()).trimmed();
     }
 
     /** A change was taken this way; what was brought back, if anything is there now, is {@code now}. */
@@ -114,11 +112,8 @@ public final class Journal {
         Change change = entries.get(place).items().get(item).change();
         Optional<KeyNode> once = direction == Direction.UNDO ? change.before() : change.after();
         PMap<Version, KeyNode> versions =
-                once.isPresent() && now.isPresent()
-                        ? restored.plus(Version.of(once.get()), now.get())
-                        : restored;
-        JournalEntry.State state =
-                direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
+                once.isPresent() && now.isPresent() ? restored.plus(Version.of(once.get()), now.get()) : restored;
+        JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
         JournalEntry entry = entries.get(place).with(item, state);
         PVector<Long> stack = undone.minus((Object) number);
         return new Journal(
@@ -139,8 +134,7 @@ public final class Journal {
                 ? new Journal(limits, entries, undone.minus((Object) number), restored, characters)
                 : new Journal(
                         limits,
-                        entries.with(
-                                place, entries.get(place).with(item, JournalEntry.State.REFUSED)),
+                        entries.with(place, entries.get(place).with(item, JournalEntry.State.REFUSED)),
                         undone,
                         restored,
                         characters);
@@ -151,8 +145,7 @@ public final class Journal {
         PVector<Long> stack = undone;
         PMap<Version, KeyNode> versions = restored;
         long size = characters;
-        while (kept.size() > 1
-                && (kept.size() > limits.maxEntries() || size > limits.maxCharacters())) {
+        while (kept.size() > 1 && (kept.size() > limits.maxEntries() || size > limits.maxCharacters())) {
             JournalEntry oldest = kept.getFirst();
             for (JournalEntry.Item item : oldest.items()) {
                 size -= item.change().size();
@@ -165,8 +158,7 @@ public final class Journal {
         return new Journal(limits, kept, stack, versions, size);
     }
 
-    private static PMap<Version, KeyNode> without(
-            PMap<Version, KeyNode> versions, Optional<KeyNode> node) {
+    private static PMap<Version, KeyNode> without(PMap<Version, KeyNode> versions, Optional<KeyNode> node) {
         return node.isPresent() ? versions.minus(Version.of(node.get())) : versions;
     }
 

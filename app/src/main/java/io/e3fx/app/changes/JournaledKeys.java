@@ -109,13 +109,11 @@ public final class JournaledKeys implements KeyAccess {
         RunResult result = send.apply(request);
         if (!request.isRead() && request.path().startsWith(KEYS)) {
             changeOf(request, result)
-                    .ifPresent(change ->
-                            record(
-                                    keeper.nextNumber(),
-                                    new TaskLabel(TaskLabel.Activity.REQUEST, change.key()),
-                                    List.of(change)));
-        } else if (result instanceof RunResult.Answered(RawReply reply, var _)
-                && isWrittenByV3(request, reply)) {
+                    .ifPresent(change -> record(
+                            keeper.nextNumber(),
+                            new TaskLabel(TaskLabel.Activity.REQUEST, change.key()),
+                            List.of(change)));
+        } else if (result instanceof RunResult.Answered(RawReply reply, var _) && isWrittenByV3(request, reply)) {
             Matcher revision = REVISION.matcher(reply.body());
             if (revision.find()) {
                 own.noteAll(Long.parseLong(revision.group(1)), TaskLabel.Activity.REQUEST);
@@ -137,23 +135,21 @@ public final class JournaledKeys implements KeyAccess {
         Instant now = clock.instant();
         return switch (result) {
             case RunResult.Answered answered ->
-                    answered.event()
-                            .map(event -> {
-                                // Whether it was a refresh stands in the request alone; telling
-                                // twice does no harm.
-                                own.note(event, TaskLabel.Activity.REQUEST);
-                                silent.accept(event);
-                                Change change = Change.of(event, now);
-                                return change.kind() == Change.Kind.DIRECTORY_DELETED
-                                        ? change.withRefusal(UndoRefusal.UNREAD)
-                                        : change;
-                            });
+                answered.event().map(event -> {
+                    // Whether it was a refresh stands in the request alone; telling
+                    // twice does no harm.
+                    own.note(event, TaskLabel.Activity.REQUEST);
+                    silent.accept(event);
+                    Change change = Change.of(event, now);
+                    return change.kind() == Change.Kind.DIRECTORY_DELETED
+                            ? change.withRefusal(UndoRefusal.UNREAD)
+                            : change;
+                });
             case RunResult.NotAnswered(Problem.Unknown _) ->
-                    Optional.of(
-                            Change.unknown(
-                                    request.method().equals("DELETE") ? Action.DELETE : Action.SET,
-                                    request.path().substring(KEYS.length()),
-                                    now));
+                Optional.of(Change.unknown(
+                        request.method().equals("DELETE") ? Action.DELETE : Action.SET,
+                        request.path().substring(KEYS.length()),
+                        now));
             case RunResult.NotAnswered _ -> Optional.empty();
         };
     }
@@ -171,27 +167,20 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     private WriteResult write(Write write, long number, TaskLabel label) {
-        Optional<SubtreeReader.Result> captured =
-                write instanceof Write.DeleteTree
-                        ? Optional.of(
-                                new SubtreeReader(keys, limits.captured())
-                                        .read(write.key(), () -> false, _ -> {}))
-                        : Optional.empty();
+        Optional<SubtreeReader.Result> captured = write instanceof Write.DeleteTree
+                ? Optional.of(new SubtreeReader(keys, limits.captured()).read(write.key(), () -> false, _ -> {}))
+                : Optional.empty();
         WriteResult result = writeKnown(write, label.activity());
         Instant now = clock.instant();
-        List<Change> changes =
-                switch (result) {
-                    case WriteResult.Done(Event event) when captured.isPresent() ->
-                            removed(event, captured.get(), now);
-                    // An empty v3 directory does not exist, so there is nothing to restore.
-                    case WriteResult.Done(Event event)
-                            when write instanceof Write.DeleteDirectory
-                                    && event.prevNode().isEmpty() ->
-                            List.of();
-                    case WriteResult.Done(Event event) -> List.of(Change.of(event, now));
-                    case WriteResult.Unknown _ -> List.of(Change.unknown(write, now));
-                    case WriteResult.Conflict _, WriteResult.NotDone _ -> List.of();
-                };
+        List<Change> changes = switch (result) {
+            case WriteResult.Done(Event event) when captured.isPresent() -> removed(event, captured.get(), now);
+            // An empty v3 directory does not exist, so there is nothing to restore.
+            case WriteResult.Done(Event event)
+            when write instanceof Write.DeleteDirectory && event.prevNode().isEmpty() -> List.of();
+            case WriteResult.Done(Event event) -> List.of(Change.of(event, now));
+            case WriteResult.Unknown _ -> List.of(Change.unknown(write, now));
+            case WriteResult.Conflict _, WriteResult.NotDone _ -> List.of();
+        };
         record(number, label, changes);
         return result;
     }
@@ -212,15 +201,13 @@ public final class JournaledKeys implements KeyAccess {
     private static List<Change> removed(Event event, SubtreeReader.Result captured, Instant now) {
         return switch (captured) {
             case SubtreeReader.Result.Read(var subtree) ->
-                    subtree.nodes().reversed().stream()
-                            .map((KeyNode node) -> Change.removed(node, event, now))
-                            .toList();
+                subtree.nodes().reversed().stream()
+                        .map((KeyNode node) -> Change.removed(node, event, now))
+                        .toList();
             case SubtreeReader.Result.TooLarge _ ->
-                    List.of(Change.of(event, now).withRefusal(UndoRefusal.TOO_LARGE));
-            case SubtreeReader.Result.Missing _,
-                    SubtreeReader.Result.Failed _,
-                    SubtreeReader.Result.Cancelled _ ->
-                    List.of(Change.of(event, now).withRefusal(UndoRefusal.UNREAD));
+                List.of(Change.of(event, now).withRefusal(UndoRefusal.TOO_LARGE));
+            case SubtreeReader.Result.Missing _, SubtreeReader.Result.Failed _, SubtreeReader.Result.Cancelled _ ->
+                List.of(Change.of(event, now).withRefusal(UndoRefusal.UNREAD));
         };
     }
 

@@ -24,14 +24,11 @@ final class LostBytesDialog extends RequestDialog {
                 button(texts.get("changes.lost.action"), ButtonBar.ButtonData.OK_DONE),
                 button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.goOn = goOn;
-        keys.stream()
-                .limit(MOST_SHOWN)
-                .forEach(key -> content().getChildren().add(Nodes.label(key, "dialog-path")));
+        keys.stream().limit(MOST_SHOWN).forEach(key -> content().getChildren().add(Nodes.label(key, "dialog-path")));
         if (keys.size() > MOST_SHOWN) {
             content().getChildren().add(Nodes.label("\u2026", "dialog-path"));
         }
-        Label sentence =
-                Nodes.label(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
+        Label sentence = Nodes.label(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
         sentence.setWrapText(true);
         sentence.setMinHeight(Label.USE_PREF_SIZE);
         content().getChildren().add(sentence);

@@ -16,8 +16,7 @@ public sealed interface TaskFailure {
      * @param wanted what would have been written; absent for a removal
      * @param now what is there; absent when nothing is, or it could not be read
      */
-    record Changed(String key, Optional<KeyNode> wanted, Optional<KeyNode> now)
-            implements TaskFailure {}
+    record Changed(String key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
 
     /** There is something of that name already. */
     record Exists(String key) implements TaskFailure {}
@@ -66,8 +65,7 @@ public sealed interface TaskFailure {
                     Permanent _,
                     LostBytes _,
                     Impossible _,
-                    Unknown _ ->
-                    false;
+                    Unknown _ -> false;
         };
     }
 }

@@ -63,17 +63,14 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         SplitPane split = new SplitPane(tasks, report);
         split.setDividerPositions(0.5);
         setMinHeight(0);
-        clear =
-                Nodes.button(
-                        Icon.CLOSE, texts.get("tasks.clear"), model::clearFinished, Styles.SMALL);
+        clear = Nodes.button(Icon.CLOSE, texts.get("tasks.clear"), model::clearFinished, Styles.SMALL);
         clear.setId("tasks-clear");
         HBox bar = new HBox(Nodes.spacer(), clear);
         bar.getStyleClass().add("tool-head");
         empty.say(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
-        subscriptions.add(
-                tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
+        subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
         // Told after the list's own selection, which moves with its task.
         ListChangeListener<Task> listener = _ -> changed();
         model.tasks().addListener(listener);
@@ -90,16 +87,15 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private void changed() {
         Nodes.show(empty, model.tasks().isEmpty());
         clear.setDisable(model.tasks().stream().allMatch(Task::isRunning));
-        long newestNow = model.tasks().stream().mapToLong(Task::number).findFirst().orElse(0);
+        long newestNow =
+                model.tasks().stream().mapToLong(Task::number).findFirst().orElse(0);
         long wanted = chosen == newest ? newestNow : chosen;
         newest = newestNow;
         if (selected().isEmpty() || selected().get().number() != wanted) {
             model.tasks().stream()
                     .filter(task -> task.number() == wanted)
                     .findFirst()
-                    .ifPresentOrElse(
-                            tasks.getSelectionModel()::select,
-                            tasks.getSelectionModel()::selectFirst);
+                    .ifPresentOrElse(tasks.getSelectionModel()::select, tasks.getSelectionModel()::selectFirst);
         }
         showReport();
     }
@@ -111,16 +107,12 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private void showReport() {
         Optional<Task> task = selected();
         chosen = task.map(Task::number).orElse(chosen);
-        Optional<TaskReport> report =
-                task.map(Task::state)
-                        .filter(Task.State.Finished.class::isInstance)
-                        .map(state -> ((Task.State.Finished) state).report());
-        outcome.setText(
-                report.map(texts::report)
-                        .orElse(task.isPresent() ? texts.get("tasks.working") : ""));
+        Optional<TaskReport> report = task.map(Task::state)
+                .filter(Task.State.Finished.class::isInstance)
+                .map(state -> ((Task.State.Finished) state).report());
+        outcome.setText(report.map(texts::report).orElse(task.isPresent() ? texts.get("tasks.working") : ""));
         if (!report.map(TaskReport::failures).equals(Optional.of(failures.getItems()))) {
-            failures.getItems()
-                    .setAll(report.map(TaskReport::failures).orElse(java.util.List.of()));
+            failures.getItems().setAll(report.map(TaskReport::failures).orElse(java.util.List.of()));
         }
         Nodes.show(failures, !failures.getItems().isEmpty());
     }
@@ -137,9 +129,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         TaskCell() {
             setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
             progress.setMaxWidth(Double.MAX_VALUE);
-            cancel =
-                    Nodes.iconButton(
-                            Icon.STOP, texts.get("tasks.cancel"), this::cancel, Styles.SMALL);
+            cancel = Nodes.iconButton(Icon.STOP, texts.get("tasks.cancel"), this::cancel, Styles.SMALL);
             VBox text = new VBox(title, progress, state);
             text.getStyleClass().add("task-text");
             text.setMinWidth(0);
@@ -168,21 +158,14 @@ public final class TasksView extends BorderPane implements AutoCloseable {
             Nodes.show(cancel, task.isRunning());
             switch (task.state()) {
                 case Task.State.Running(int done, int total, boolean isEnding) -> {
-                    progress.setProgress(
-                            total == 0
-                                    ? ProgressBar.INDETERMINATE_PROGRESS
-                                    : (double) done / total);
-                    state.setText(
-                            isEnding
-                                    ? texts.get("tasks.ending")
-                                    : texts.get("tasks.progress", done, total));
+                    progress.setProgress(total == 0 ? ProgressBar.INDETERMINATE_PROGRESS : (double) done / total);
+                    state.setText(isEnding ? texts.get("tasks.ending") : texts.get("tasks.progress", done, total));
                     cancel.setDisable(isEnding);
                     picture.getChildren().setAll(new IconView(Icon.STARTING));
                 }
                 case Task.State.Finished(TaskReport report, var _) -> {
                     state.setText(texts.report(report));
-                    picture.getChildren()
-                            .setAll(new IconView(report.isAllDone() ? Icon.CHECK : Icon.WARNING));
+                    picture.getChildren().setAll(new IconView(report.isAllDone() ? Icon.CHECK : Icon.WARNING));
                 }
             }
             setText(title.getText() + ", " + state.getText());
@@ -200,10 +183,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         @Override
         protected void updateItem(TaskFailure failure, boolean isEmpty) {
             super.updateItem(failure, isEmpty);
-            setText(
-                    isEmpty || failure == null
-                            ? null
-                            : failure.key() + "\n" + texts.trouble(failure));
+            setText(isEmpty || failure == null ? null : failure.key() + "\n" + texts.trouble(failure));
         }
     }
 }

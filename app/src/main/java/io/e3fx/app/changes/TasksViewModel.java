@@ -24,8 +24,7 @@ public final class TasksViewModel implements AutoCloseable {
     private final Background background;
     private final InstantSource clock;
     private final ObservableList<Task> tasks = FXCollections.observableArrayList();
-    private final ObservableList<Task> readOnlyTasks =
-            FXCollections.unmodifiableObservableList(tasks);
+    private final ObservableList<Task> readOnlyTasks = FXCollections.unmodifiableObservableList(tasks);
     private final ReadOnlyIntegerWrapper runningCount = new ReadOnlyIntegerWrapper();
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long lastNumber;
@@ -61,15 +60,13 @@ public final class TasksViewModel implements AutoCloseable {
         watchers.put(number, watcher);
         tasks.addFirst(new Task(number, label, clock.instant(), new State.Running(0, 0, false)));
         runningCount.set(watchers.size());
-        background.run(
-                () -> job.run(watcher),
-                report -> {
-                    watchers.remove(number);
-                    runningCount.set(watchers.size());
-                    change(number, new State.Finished(report, clock.instant()));
-                    forgetOldest();
-                    whenDone.accept(report);
-                });
+        background.run(() -> job.run(watcher), report -> {
+            watchers.remove(number);
+            runningCount.set(watchers.size());
+            change(number, new State.Finished(report, clock.instant()));
+            forgetOldest();
+            whenDone.accept(report);
+        });
         return true;
     }
 
@@ -132,12 +129,10 @@ public final class TasksViewModel implements AutoCloseable {
             done = doneCount;
             total = totalCount;
             if (isPosted.compareAndSet(false, true)) {
-                background
-                        .mailbox()
-                        .post(() -> {
-                            isPosted.set(false);
-                            show();
-                        });
+                background.mailbox().post(() -> {
+                    isPosted.set(false);
+                    show();
+                });
             }
         }
 

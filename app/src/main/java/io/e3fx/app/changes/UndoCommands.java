@@ -52,13 +52,7 @@ public final class UndoCommands implements ChangesViewModel.Talk {
     public void tell(Direction direction, JournalEntry entry, TaskReport report) {
         String what = entry.label().subject();
         if (report.isAllDone()) {
-            page.host()
-                    .toast(
-                            page.text(
-                                    direction == Direction.UNDO
-                                            ? "changes.undone"
-                                            : "changes.redone",
-                                    what));
+            page.host().toast(page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", what));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             tell(what, report.failures().getFirst());
         } else {
@@ -73,16 +67,12 @@ public final class UndoCommands implements ChangesViewModel.Talk {
                     .warn(
                             sentence,
                             page.text("changes.conflict.show"),
-                            () ->
-                                    new ChangedDialog(
-                                                    page.host().window(),
-                                                    changed,
-                                                    page.context(),
-                                                    () ->
-                                                            page.cluster()
-                                                                    .keys()
-                                                                    .reveal(changed.key()))
-                                            .show());
+                            () -> new ChangedDialog(
+                                            page.host().window(),
+                                            changed,
+                                            page.context(),
+                                            () -> page.cluster().keys().reveal(changed.key()))
+                                    .show());
         } else {
             page.host().warn(sentence);
         }
@@ -95,11 +85,6 @@ public final class UndoCommands implements ChangesViewModel.Talk {
 
     @Override
     public void tellNothing(Direction direction) {
-        page.host()
-                .toast(
-                        page.text(
-                                direction == Direction.UNDO
-                                        ? "changes.nothingToUndo"
-                                        : "changes.nothingToRedo"));
+        page.host().toast(page.text(direction == Direction.UNDO ? "changes.nothingToUndo" : "changes.nothingToRedo"));
     }
 }

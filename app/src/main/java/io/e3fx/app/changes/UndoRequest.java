@@ -28,8 +28,7 @@ sealed interface UndoRequest {
     record Impossible(UndoRefusal refusal) implements UndoRequest {}
 
     /** What takes the change this way, as the journal stands. */
-    static UndoRequest of(
-            Change change, Journal.Direction direction, Journal journal, Instant now) {
+    static UndoRequest of(Change change, Journal.Direction direction, Journal journal, Instant now) {
         if (change.refusal().isPresent()) {
             return new Impossible(change.refusal().get());
         }
@@ -37,9 +36,7 @@ sealed interface UndoRequest {
         Optional<KeyNode> from = isUndo ? change.after() : change.before();
         Optional<KeyNode> to = isUndo ? change.before() : change.after();
         if (to.isEmpty()) {
-            return from.isEmpty()
-                    ? new Impossible(UndoRefusal.OUTCOME_UNKNOWN)
-                    : remove(journal.current(from.get()));
+            return from.isEmpty() ? new Impossible(UndoRefusal.OUTCOME_UNKNOWN) : remove(journal.current(from.get()));
         }
         Duration since = Duration.between(change.at(), now);
         if (from.isPresent() && isOnlyValueOther(from.get(), to.get())) {
@@ -49,9 +46,7 @@ sealed interface UndoRequest {
         if (ttl.isEmpty()) {
             return new Impossible(UndoRefusal.EXPIRED);
         }
-        return from.isEmpty()
-                ? create(to.get(), ttl.get())
-                : replace(journal.current(from.get()), to.get(), ttl.get());
+        return from.isEmpty() ? create(to.get(), ttl.get()) : replace(journal.current(from.get()), to.get(), ttl.get());
     }
 
     /** Whether a key has a time that the change has left as it was. */
@@ -71,20 +66,18 @@ sealed interface UndoRequest {
     /** In the v3 API the key stays on its lease, which may have been renewed: what was left of it says nothing. */
     private static UndoRequest keepTime(KeyNode from, KeyNode to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
-        return new Send(
-                new Write.Swap(
-                        to.key(),
-                        to.value().orElse(""),
-                        new Ttl.Unchanged(Optional.of(new Ttl.Seconds(Math.max(1, left)))),
-                        Condition.prevIndex(from.modifiedIndex())));
+        return new Send(new Write.Swap(
+                to.key(),
+                to.value().orElse(""),
+                new Ttl.Unchanged(Optional.of(new Ttl.Seconds(Math.max(1, left)))),
+                Condition.prevIndex(from.modifiedIndex())));
     }
 
     private static UndoRequest remove(KeyNode node) {
         return new Send(
                 node.isDirectory()
                         ? new Write.DeleteDirectory(node.key())
-                        : new Write.DeleteIf(
-                                node.key(), Condition.prevIndex(node.modifiedIndex())));
+                        : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex())));
     }
 
     private static UndoRequest create(KeyNode node, Ttl ttl) {

@@ -41,11 +41,10 @@ final class UndoRun implements Job {
         return entry.items().stream()
                 .filter(item -> isToBeTaken(item, direction))
                 .map(JournalEntry.Item::change)
-                .filter(change ->
-                        target(change, direction)
-                                .flatMap(KeyNode::value)
-                                .filter(LostBytes::areIn)
-                                .isPresent())
+                .filter(change -> target(change, direction)
+                        .flatMap(KeyNode::value)
+                        .filter(LostBytes::areIn)
+                        .isPresent())
                 .map(Change::key)
                 .distinct()
                 .toList();
@@ -76,12 +75,10 @@ final class UndoRun implements Job {
     }
 
     private List<Integer> turns() {
-        List<Integer> turns =
-                new ArrayList<>(
-                        IntStream.range(0, entry.items().size())
-                                .filter(i -> isToBeTaken(entry.items().get(i), direction))
-                                .boxed()
-                                .toList());
+        List<Integer> turns = new ArrayList<>(IntStream.range(0, entry.items().size())
+                .filter(i -> isToBeTaken(entry.items().get(i), direction))
+                .boxed()
+                .toList());
         if (direction == Direction.UNDO) {
             Collections.reverse(turns);
         }
@@ -107,9 +104,7 @@ final class UndoRun implements Job {
         Optional<TaskFailure> failure = take(item, change);
         if (failure.isPresent() && entry.label().activity() == TaskLabel.Activity.MOVE) {
             if (change.kind() == Change.Kind.UNANSWERED) {
-                isUncertain |=
-                        change.action().isRemoval()
-                                && !(keys.read(change.key()) instanceof ReadResult.Found);
+                isUncertain |= change.action().isRemoval() && !(keys.read(change.key()) instanceof ReadResult.Found);
             } else if (!(failure.get() instanceof TaskFailure.Impossible)) {
                 target(change, direction).flatMap(KeyNode::value).ifPresent(unwritten::add);
             }
@@ -121,28 +116,25 @@ final class UndoRun implements Job {
         Journal journal = keys.keeper().journal();
         return switch (UndoRequest.of(change, direction, journal, keys.clock().instant())) {
             case UndoRequest.Impossible(UndoRefusal refusal) ->
-                    Optional.of(new TaskFailure.Impossible(change.key(), refusal));
+                Optional.of(new TaskFailure.Impossible(change.key(), refusal));
             case UndoRequest.Send(Write write) -> send(item, change, write);
             case UndoRequest.SendIfSame(Write write, KeyNode expected) ->
-                    switch (keys.read(change.key())) {
-                        case ReadResult.Found(KeyNode now, long _)
-                                when now.isDirectory()
-                                        && now.expiration().equals(expected.expiration()) ->
-                                send(item, change, write);
-                        case ReadResult.Failed(Problem problem) ->
-                                Optional.of(new TaskFailure.Failed(change.key(), problem));
-                        case ReadResult.Found _, ReadResult.Missing _ -> changed(change);
-                    };
+                switch (keys.read(change.key())) {
+                    case ReadResult.Found(KeyNode now, long _)
+                    when now.isDirectory() && now.expiration().equals(expected.expiration()) ->
+                        send(item, change, write);
+                    case ReadResult.Failed(Problem problem) ->
+                        Optional.of(new TaskFailure.Failed(change.key(), problem));
+                    case ReadResult.Found _, ReadResult.Missing _ -> changed(change);
+                };
         };
     }
 
     private Optional<TaskFailure> send(int item, Change change, Write write) {
         return switch (keys.writeKnown(write, activity())) {
             case WriteResult.Done(Event event) -> {
-                Optional<KeyNode> now =
-                        event.action().isRemoval() ? Optional.empty() : Optional.of(event.node());
-                keys.keeper()
-                        .update(journal -> journal.taken(entry.number(), item, direction, now));
+                Optional<KeyNode> now = event.action().isRemoval() ? Optional.empty() : Optional.of(event.node());
+                keys.keeper().update(journal -> journal.taken(entry.number(), item, direction, now));
                 yield Optional.empty();
             }
             case WriteResult.Conflict _ -> changed(change);
@@ -157,9 +149,7 @@ final class UndoRun implements Job {
 
     private Optional<TaskFailure> notDone(Change change, Problem problem) {
         if (problem instanceof Problem.Refused(var error)) {
-            if (error.is(ErrorCode.KEY_EXISTS)
-                    || error.is(ErrorCode.KEY_NOT_FOUND)
-                    || error.is(ErrorCode.NOT_A_FILE)) {
+            if (error.is(ErrorCode.KEY_EXISTS) || error.is(ErrorCode.KEY_NOT_FOUND) || error.is(ErrorCode.NOT_A_FILE)) {
                 return changed(change);
             }
             if (error.isLeaseNotFound()) {
@@ -173,10 +163,9 @@ final class UndoRun implements Job {
     }
 
     private Optional<TaskFailure> changed(Change change) {
-        Optional<KeyNode> now =
-                keys.read(change.key()) instanceof ReadResult.Found(KeyNode node, long _)
-                        ? Optional.of(node)
-                        : Optional.empty();
+        Optional<KeyNode> now = keys.read(change.key()) instanceof ReadResult.Found(KeyNode node, long _)
+                ? Optional.of(node)
+                : Optional.empty();
         return Optional.of(new TaskFailure.Changed(change.key(), target(change, direction), now));
     }
 }

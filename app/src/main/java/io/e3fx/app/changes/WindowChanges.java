@@ -10,8 +10,7 @@ public record WindowChanges(ChangesViewModel changes, Texts texts) implements Ow
 
     @Override
     public Optional<String> way(String key, long modifiedIndex) {
-        return changes.ownActivity(key, modifiedIndex)
-                .map(activity -> texts.get("activity." + activity + ".way"));
+        return changes.ownActivity(key, modifiedIndex).map(activity -> texts.get("activity." + activity + ".way"));
     }
 
     @Override

@@ -49,13 +49,9 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         this.model = new ComparisonViewModel(background);
         this.texts = texts;
         getStyleClass().add("comparison");
-        list =
-                new DifferenceList(
-                        texts.get("compare.accessible"), texts, DifferenceList.Numbers.SHOWN);
+        list = new DifferenceList(texts.get("compare.accessible"), texts, DifferenceList.Numbers.SHOWN);
         list.setId("difference");
-        previous =
-                Nodes.iconButton(
-                        Icon.CHEVRON_UP, texts.get("compare.previous"), () -> go(-1), "small");
+        previous = Nodes.iconButton(Icon.CHEVRON_UP, texts.get("compare.previous"), () -> go(-1), "small");
         next = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("compare.next"), () -> go(1), "small");
         previous.setId("previous-change");
         next.setId("next-change");
@@ -70,10 +66,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(lines.stateProperty().subscribe(this::follow));
-        subscriptions.add(
-                list.getSelectionModel()
-                        .selectedIndexProperty()
-                        .subscribe(now -> take(now.intValue())));
+        subscriptions.add(list.getSelectionModel().selectedIndexProperty().subscribe(now -> take(now.intValue())));
     }
 
     /**
@@ -121,15 +114,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
                 changes = difference.changes();
                 list.show(difference);
                 lines.show(list.text());
-                count.setText(
-                        texts.get(
-                                "compare.count",
-                                difference.addedCount(),
-                                difference.removedCount()));
-                empty.say(
-                        Icon.CHECK,
-                        texts.get("compare.same.title"),
-                        texts.get("compare.same.sentence"));
+                count.setText(texts.get("compare.count", difference.addedCount(), difference.removedCount()));
+                empty.say(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
                 showList(!difference.isNone());
                 if (!changes.isEmpty()) {
                     list.reveal(changes.getFirst());
@@ -151,10 +137,9 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
             return;
         }
         int now = list.getSelectionModel().getSelectedIndex();
-        List<Integer> ahead =
-                changes.stream()
-                        .filter(place -> direction > 0 ? place > now : place < now)
-                        .toList();
+        List<Integer> ahead = changes.stream()
+                .filter(place -> direction > 0 ? place > now : place < now)
+                .toList();
         if (direction > 0) {
             list.reveal(ahead.isEmpty() ? changes.getFirst() : ahead.getFirst());
         } else {
@@ -166,13 +151,11 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private void follow(TextBuffer.State found) {
         if (found.from() < found.to() && !isFollowing) {
             isFollowing = true;
-            list.reveal(
-                    (int)
-                            found.text()
-                                    .substring(0, found.from())
-                                    .chars()
-                                    .filter(sign -> sign == '\n')
-                                    .count());
+            list.reveal((int) found.text()
+                    .substring(0, found.from())
+                    .chars()
+                    .filter(sign -> sign == '\n')
+                    .count());
             isFollowing = false;
         }
     }

@@ -21,8 +21,7 @@ public final class ComparisonViewModel {
     private record Question(String before, String after) {}
 
     private final Background background;
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Working());
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
     private Optional<Question> asked = Optional.empty();
     private Subscription underWay = Subscription.EMPTY;
 
@@ -45,10 +44,8 @@ public final class ComparisonViewModel {
         asked = Optional.of(question);
         underWay.unsubscribe();
         state.set(new State.Working());
-        underWay =
-                background.runInterruptibly(
-                        () -> Difference.between(before, after),
-                        found -> state.set(new State.Ready(found)));
+        underWay = background.runInterruptibly(
+                () -> Difference.between(before, after), found -> state.set(new State.Ready(found)));
     }
 
     /** Gives up what is under way, and forgets the values. */

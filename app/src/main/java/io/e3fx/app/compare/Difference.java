@@ -27,12 +27,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
          * @param text without its end
          * @param marks what of a changed line is other than in its counterpart
          */
-        record Line(
-                Sign sign,
-                OptionalInt oldLine,
-                OptionalInt newLine,
-                String text,
-                List<Marks.Span> marks)
+        record Line(Sign sign, OptionalInt oldLine, OptionalInt newLine, String text, List<Marks.Span> marks)
                 implements Row {
             public Line {
                 marks = List.copyOf(marks);
@@ -75,8 +70,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         List<Integer> places = new ArrayList<>();
         boolean wasChanged = false;
         for (int place = 0; place < rows.size(); place++) {
-            boolean isChanged =
-                    rows.get(place) instanceof Row.Line line && line.sign() != Sign.SAME;
+            boolean isChanged = rows.get(place) instanceof Row.Line line && line.sign() != Sign.SAME;
             if (isChanged && !wasChanged) {
                 places.add(place);
             }
@@ -138,12 +132,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     private static void add(
-            List<Row> rows,
-            Sign sign,
-            OptionalInt oldLine,
-            OptionalInt newLine,
-            String line,
-            List<Marks.Span> marks) {
+            List<Row> rows, Sign sign, OptionalInt oldLine, OptionalInt newLine, String line, List<Marks.Span> marks) {
         rows.add(new Row.Line(sign, oldLine, newLine, ValueLines.text(line), marks));
         if (sign != Sign.SAME && !line.endsWith("\n")) {
             rows.add(new Row.NoEnd(sign));
@@ -151,13 +140,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
     }
 
     private static void same(
-            List<Row> rows,
-            List<String> old,
-            int from,
-            int to,
-            int shift,
-            boolean isFirst,
-            boolean isLast) {
+            List<Row> rows, List<String> old, int from, int to, int shift, boolean isFirst, boolean isLast) {
         int head = isFirst ? from : Math.min(to, from + CONTEXT);
         int end = isLast ? to : Math.max(head, to - CONTEXT);
         int tail = end - head > 1 ? end : head;

@@ -120,7 +120,7 @@ final class DifferenceList extends ListView<Difference.Row> {
                     text.getChildren().setAll(parts(shown));
                 }
                 case Row.Gap _, Row.Rest _, Row.NoEnd _ ->
-                        text.getChildren().setAll(part(spoken(row), "difference-remark"));
+                    text.getChildren().setAll(part(spoken(row), "difference-remark"));
             }
             before.setText(oldLine.isPresent() ? Integer.toString(oldLine.getAsInt()) : "");
             after.setText(newLine.isPresent() ? Integer.toString(newLine.getAsInt()) : "");
@@ -135,11 +135,11 @@ final class DifferenceList extends ListView<Difference.Row> {
         private String spoken(Row row) {
             return switch (row) {
                 case Row.Line shown ->
-                        texts.get(
-                                "compare.line." + shown.sign(),
-                                shown.oldLine().orElse(0),
-                                shown.newLine().orElse(0),
-                                cut(shown.text()));
+                    texts.get(
+                            "compare.line." + shown.sign(),
+                            shown.oldLine().orElse(0),
+                            shown.newLine().orElse(0),
+                            cut(shown.text()));
                 case Row.Gap gap -> texts.get("compare.gap", gap.lineCount());
                 case Row.Rest rest -> texts.get("compare.more", Texts.number(rest.lineCount()));
                 case Row.NoEnd _ -> texts.get("compare.noEnd");
@@ -158,18 +158,14 @@ final class DifferenceList extends ListView<Difference.Row> {
             }
             add(parts, visible, done, visible.length(), "difference-text");
             if (visible.length() < whole.length()) {
-                parts.add(
-                        part(
-                                texts.get(
-                                        "compare.longer",
-                                        Texts.number(whole.length() - visible.length())),
-                                "difference-remark"));
+                parts.add(part(
+                        texts.get("compare.longer", Texts.number(whole.length() - visible.length())),
+                        "difference-remark"));
             }
             return parts;
         }
 
-        private static void add(
-                List<Label> parts, String text, int from, int to, String styleClass) {
+        private static void add(List<Label> parts, String text, int from, int to, String styleClass) {
             int end = Math.min(to, text.length());
             if (from < end) {
                 parts.add(part(text.substring(from, end), styleClass));

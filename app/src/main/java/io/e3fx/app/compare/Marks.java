@@ -55,7 +55,8 @@ record Marks(List<Span> before, List<Span> after) {
             add(gone, span(old, delta.getSource()));
             add(come, span(now, delta.getTarget()));
         }
-        int same = before.length() - gone.stream().mapToInt(span -> span.to() - span.from()).sum();
+        int same = before.length()
+                - gone.stream().mapToInt(span -> span.to() - span.from()).sum();
         return same * 3 < Math.max(before.length(), after.length()) ? NONE : new Marks(gone, come);
     }
 

@@ -143,8 +143,7 @@ public record Merge(List<Part> parts) {
                     end = Math.max(end, myHunks.get(myNext++).to());
                     isGrowing = true;
                 }
-                if (start(theirHunks, theirNext) <= end
-                        && touches(start, end, theirHunks.get(theirNext))) {
+                if (start(theirHunks, theirNext) <= end && touches(start, end, theirHunks.get(theirNext))) {
                     end = Math.max(end, theirHunks.get(theirNext++).to());
                     isGrowing = true;
                 }
@@ -158,11 +157,10 @@ public record Merge(List<Part> parts) {
             } else if (myFirst == myNext) {
                 settle(Origin.THEIRS, theirLines);
             } else {
-                parts.add(
-                        new Part.Conflict(
-                                ValueLines.join(base.subList(start, end)),
-                                ValueLines.join(myLines),
-                                ValueLines.join(theirLines)));
+                parts.add(new Part.Conflict(
+                        ValueLines.join(base.subList(start, end)),
+                        ValueLines.join(myLines),
+                        ValueLines.join(theirLines)));
             }
             return end;
         }
@@ -174,14 +172,12 @@ public record Merge(List<Part> parts) {
 
         /** What a side has made of a stretch of the base. */
         private static List<String> side(
-                List<String> lines,
-                List<ValueLines.Hunk> hunks,
-                int first,
-                int next,
-                int start,
-                int end) {
-            int before = first > 0 ? hunks.get(first - 1).newTo() - hunks.get(first - 1).to() : 0;
-            int after = next > 0 ? hunks.get(next - 1).newTo() - hunks.get(next - 1).to() : 0;
+                List<String> lines, List<ValueLines.Hunk> hunks, int first, int next, int start, int end) {
+            int before = first > 0
+                    ? hunks.get(first - 1).newTo() - hunks.get(first - 1).to()
+                    : 0;
+            int after =
+                    next > 0 ? hunks.get(next - 1).newTo() - hunks.get(next - 1).to() : 0;
             return lines.subList(start + before, end + after);
         }
 

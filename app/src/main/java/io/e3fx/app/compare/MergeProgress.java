@@ -46,12 +46,11 @@ public record MergeProgress(String text, List<Place> places) {
      * @throws IllegalArgumentException if it is not that
      */
     public static MergeProgress parse(String text, String conflicts) {
-        List<Place> places =
-                conflicts.isEmpty()
-                        ? List.of()
-                        : Arrays.stream(conflicts.split(" ", -1))
-                                .map(MergeProgress::place)
-                                .toList();
+        List<Place> places = conflicts.isEmpty()
+                ? List.of()
+                : Arrays.stream(conflicts.split(" ", -1))
+                        .map(MergeProgress::place)
+                        .toList();
         return new MergeProgress(text, places);
     }
 
@@ -69,11 +68,10 @@ public record MergeProgress(String text, List<Place> places) {
     /** The places as one line: from, to and the answer of each. */
     public String conflicts() {
         return places.stream()
-                .map(place ->
-                        place.from()
-                                + "-"
-                                + place.to()
-                                + place.answer().map(answer -> "-" + answer).orElse(""))
+                .map(place -> place.from()
+                        + "-"
+                        + place.to()
+                        + place.answer().map(answer -> "-" + answer).orElse(""))
                 .collect(Collectors.joining(" "));
     }
 }

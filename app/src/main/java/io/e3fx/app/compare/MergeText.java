@@ -95,24 +95,18 @@ public record MergeText(String text, List<Place> places) {
     /** Settles a conflict; by hand means: as its lines are now. */
     public MergeText choose(int number, Answer answer) {
         Place place = places.get(number);
-        String lines =
-                switch (answer) {
-                    case MINE -> place.conflict().mine();
-                    case THEIRS -> place.conflict().theirs();
-                    case BOTH -> both(place.conflict());
-                    case BY_HAND -> text.substring(place.from(), place.to());
-                };
+        String lines = switch (answer) {
+            case MINE -> place.conflict().mine();
+            case THEIRS -> place.conflict().theirs();
+            case BOTH -> both(place.conflict());
+            case BY_HAND -> text.substring(place.from(), place.to());
+        };
         String before = text.substring(0, place.from());
         String after = text.substring(place.to());
         String fitted = fitted(before, lines, after);
         List<Place> next = new ArrayList<>(places);
         next.set(
-                number,
-                new Place(
-                        place.conflict(),
-                        place.from(),
-                        place.from() + fitted.length(),
-                        Optional.of(answer)));
+                number, new Place(place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(answer)));
         int shift = fitted.length() - (place.to() - place.from());
         for (int later = number + 1; later < next.size(); later++) {
             next.set(later, next.get(later).moved(shift));
@@ -158,12 +152,7 @@ public record MergeText(String text, List<Place> places) {
         List<Place> next = new ArrayList<>();
         for (int number = 0; number < places.size(); number++) {
             MergeProgress.Place place = left.places().get(number);
-            next.add(
-                    new Place(
-                            places.get(number).conflict(),
-                            place.from(),
-                            place.to(),
-                            place.answer()));
+            next.add(new Place(places.get(number).conflict(), place.from(), place.to(), place.answer()));
         }
         return new MergeText(left.text(), next);
     }
@@ -180,8 +169,7 @@ public record MergeText(String text, List<Place> places) {
         }
         int sameEnd = 0;
         while (sameEnd < most - same
-                && text.charAt(text.length() - 1 - sameEnd)
-                        == now.charAt(now.length() - 1 - sameEnd)) {
+                && text.charAt(text.length() - 1 - sameEnd) == now.charAt(now.length() - 1 - sameEnd)) {
             sameEnd++;
         }
         int end = text.length() - sameEnd;

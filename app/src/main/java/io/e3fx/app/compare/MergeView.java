@@ -82,8 +82,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         this.use = use;
         getStyleClass().addAll("comparison", "merge");
         mine = new DifferenceList(texts.get("merge.mine"), texts, DifferenceList.Numbers.HIDDEN);
-        theirs =
-                new DifferenceList(texts.get("merge.theirs"), texts, DifferenceList.Numbers.HIDDEN);
+        theirs = new DifferenceList(texts.get("merge.theirs"), texts, DifferenceList.Numbers.HIDDEN);
         myChange = new ComparisonViewModel(background);
         theirChange = new ComparisonViewModel(background);
         subscriptions.add(myChange.stateProperty().subscribe(mine::show));
@@ -104,9 +103,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         conflict = new VBox(sides(), choices());
         conflict.setMinHeight(LEAST_HEIGHT);
         VBox.setVgrow(conflict.getChildren().getFirst(), Priority.ALWAYS);
-        resultView =
-                new TextView(
-                        result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
+        resultView = new TextView(result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
         resultView.setId("merge-result");
         resultView.editableProperty().set(true);
         VBox.setVgrow(resultView, Priority.ALWAYS);
@@ -207,12 +204,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private Button step(Icon icon, String name, int distance) {
-        Button button =
-                Nodes.iconButton(
-                        icon,
-                        texts.get(name),
-                        () -> model.ifPresent(merge -> merge.go(distance)),
-                        Styles.SMALL);
+        Button button = Nodes.iconButton(
+                icon, texts.get(name), () -> model.ifPresent(merge -> merge.go(distance)), Styles.SMALL);
         button.setId(name.replace('.', '-'));
         return button;
     }
@@ -294,8 +287,9 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private void show(MergeText.Place now) {
-        boolean isOther =
-                place.map(MergeText.Place::conflict).filter(now.conflict()::equals).isEmpty();
+        boolean isOther = place.map(MergeText.Place::conflict)
+                .filter(now.conflict()::equals)
+                .isEmpty();
         place = Optional.of(now);
         if (isOther) {
             result.select(now.from(), now.from());

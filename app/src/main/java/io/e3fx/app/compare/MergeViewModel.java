@@ -30,8 +30,7 @@ public final class MergeViewModel implements AutoCloseable {
         }
     }
 
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Working());
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
     private final Subscription underWay;
     private Optional<MergeText> begun = Optional.empty();
 
@@ -46,15 +45,9 @@ public final class MergeViewModel implements AutoCloseable {
      * @param left goes on from there
      */
     public MergeViewModel(
-            String base,
-            String mine,
-            String theirs,
-            Optional<MergeProgress> left,
-            Background background) {
-        underWay =
-                background.runInterruptibly(
-                        () -> MergeText.of(Merge.of(base, mine, theirs)),
-                        merged -> begin(merged, left));
+            String base, String mine, String theirs, Optional<MergeProgress> left, Background background) {
+        underWay = background.runInterruptibly(
+                () -> MergeText.of(Merge.of(base, mine, theirs)), merged -> begin(merged, left));
     }
 
     private void begin(MergeText fresh, Optional<MergeProgress> left) {
@@ -81,8 +74,7 @@ public final class MergeViewModel implements AutoCloseable {
     public void choose(Answer answer) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
             MergeText next = ready.text().choose(ready.current(), answer);
-            state.set(
-                    new State.Ready(next, next.nextOpen(ready.current()).orElse(ready.current())));
+            state.set(new State.Ready(next, next.nextOpen(ready.current()).orElse(ready.current())));
         }
     }
 
@@ -100,9 +92,7 @@ public final class MergeViewModel implements AutoCloseable {
     public void go(int distance) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
             int count = ready.text().places().size();
-            state.set(
-                    new State.Ready(
-                            ready.text(), Math.floorMod(ready.current() + distance, count)));
+            state.set(new State.Ready(ready.text(), Math.floorMod(ready.current() + distance, count)));
         }
     }
 

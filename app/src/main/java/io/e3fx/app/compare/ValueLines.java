@@ -83,8 +83,7 @@ final class ValueLines {
         return hunks;
     }
 
-    private static void compare(
-            List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
+    private static void compare(List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
         Hunk rest = trimmed(before, after, range);
         List<String> left = rest.before(before);
         List<String> right = rest.after(after);
@@ -94,8 +93,8 @@ final class ValueLines {
         if (left.isEmpty() || right.isEmpty()) {
             add(hunks, rest);
         } else if (left.size() + right.size() <= MOST_LINES) {
-            for (AbstractDelta<String> delta :
-                    DiffUtils.diff(left, right, new MyersDiffWithLinearSpace<>()).getDeltas()) {
+            for (AbstractDelta<String> delta : DiffUtils.diff(left, right, new MyersDiffWithLinearSpace<>())
+                    .getDeltas()) {
                 add(hunks, hunk(rest, delta));
             }
         } else {
@@ -106,8 +105,7 @@ final class ValueLines {
     /** Between lines that are surely the same, the rest is compared by itself. */
     private static void compareAround(
             List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
-        List<int[]> anchors =
-                rounds == 0 ? List.of() : Anchors.between(range.before(before), range.after(after));
+        List<int[]> anchors = rounds == 0 ? List.of() : Anchors.between(range.before(before), range.after(after));
         if (anchors.isEmpty()) {
             add(hunks, range);
             return;
@@ -121,12 +119,7 @@ final class ValueLines {
             from = to + 1;
             newFrom = newTo + 1;
         }
-        compare(
-                before,
-                after,
-                new Hunk(from, range.to(), newFrom, range.newTo()),
-                rounds - 1,
-                hunks);
+        compare(before, after, new Hunk(from, range.to(), newFrom, range.newTo()), rounds - 1, hunks);
     }
 
     /** Without what both begin and end with. */
@@ -150,14 +143,16 @@ final class ValueLines {
         int from = range.from() + delta.getSource().getPosition();
         int newFrom = range.newFrom() + delta.getTarget().getPosition();
         return new Hunk(
-                from, from + delta.getSource().size(), newFrom, newFrom + delta.getTarget().size());
+                from,
+                from + delta.getSource().size(),
+                newFrom,
+                newFrom + delta.getTarget().size());
     }
 
     private static void add(List<Hunk> hunks, Hunk hunk) {
-        Hunk whole =
-                !hunks.isEmpty() && hunks.getLast().isBefore(hunk)
-                        ? hunks.removeLast().upTo(hunk)
-                        : hunk;
+        Hunk whole = !hunks.isEmpty() && hunks.getLast().isBefore(hunk)
+                ? hunks.removeLast().upTo(hunk)
+                : hunk;
         hunks.add(whole);
     }
 }

@@ -39,14 +39,7 @@ final class CheckList extends VBox {
             if (done.isPresent()) {
                 getChildren().add(done(step, done.get()));
             } else if (next.filter(step::equals).isPresent()) {
-                getChildren()
-                        .add(
-                                row(
-                                        step,
-                                        Icon.STARTING,
-                                        "step-under-way",
-                                        texts.get("check.now"),
-                                        ""));
+                getChildren().add(row(step, Icon.STARTING, "step-under-way", texts.get("check.now"), ""));
             } else {
                 getChildren().add(row(step, Icon.MORE, "step-waiting", "", ""));
             }
@@ -56,23 +49,12 @@ final class CheckList extends VBox {
     private HBox done(CheckStep step, CheckResult.Step what) {
         return switch (what) {
             case CheckResult.Step.Passed passed ->
-                    row(step, Icon.CHECK, "step-done", passed.fact(), time(passed.duration()));
+                row(step, Icon.CHECK, "step-done", passed.fact(), time(passed.duration()));
             case CheckResult.Step.Warned warned ->
-                    row(
-                            step,
-                            Icon.WARNING,
-                            "step-warned",
-                            findings.say(warned.finding()),
-                            time(warned.duration()));
+                row(step, Icon.WARNING, "step-warned", findings.say(warned.finding()), time(warned.duration()));
             case CheckResult.Step.Failed failed ->
-                    row(
-                            step,
-                            Icon.ERROR,
-                            "step-failed",
-                            findings.say(failed.finding()),
-                            time(failed.duration()));
-            case CheckResult.Step.LeftOut _ ->
-                    row(step, Icon.CHECK, "step-waiting", texts.get("check.leftOut"), "");
+                row(step, Icon.ERROR, "step-failed", findings.say(failed.finding()), time(failed.duration()));
+            case CheckResult.Step.LeftOut _ -> row(step, Icon.CHECK, "step-waiting", texts.get("check.leftOut"), "");
         };
     }
 

@@ -66,12 +66,9 @@ public final class ConnectDialog {
         fields = new ConnectFields(texts);
         model = new ConnectViewModel(background, clock);
         list = new CheckList(texts, new FindingText(texts, sentences));
-        ButtonType connectType =
-                new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
-        ButtonType cancelType =
-                new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
-        ButtonType saveType =
-                new ButtonType(texts.get("connection.save"), ButtonBar.ButtonData.LEFT);
+        ButtonType connectType = new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
+        ButtonType cancelType = new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
+        ButtonType saveType = new ButtonType(texts.get("connection.save"), ButtonBar.ButtonData.LEFT);
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setTitle(texts.get("connect.title"));
@@ -81,12 +78,10 @@ public final class ConnectDialog {
         connect = (Button) dialog.getDialogPane().lookupButton(connectType);
         connect.setId("dialog-action");
         connect.getStyleClass().add(Styles.ACCENT);
-        connect.addEventFilter(
-                ActionEvent.ACTION,
-                press -> {
-                    press.consume();
-                    check();
-                });
+        connect.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            check();
+        });
         cancelCheck = Nodes.button(Icon.STOP, texts.get("check.cancel"), model::cancel);
         cancelCheck.setId("check-cancel");
         anyway = Nodes.button(Icon.CONNECT, texts.get("check.anyway"), this::openAnyway);
@@ -95,12 +90,10 @@ public final class ConnectDialog {
         useAddresses.setId("check-use-addresses");
         Button save = (Button) dialog.getDialogPane().lookupButton(saveType);
         save.setId("connection-save");
-        save.addEventFilter(
-                ActionEvent.ACTION,
-                press -> {
-                    press.consume();
-                    save();
-                });
+        save.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            save();
+        });
         dialog.getDialogPane().setContent(Dialogs.scrolling(content()));
         fields.onResize(this::show);
         subscriptions.add(model.resultProperty().subscribe(_ -> show()));
@@ -238,8 +231,7 @@ public final class ConnectDialog {
                 .ifPresentOrElse(
                         wrong -> {
                             fields.setWhole(wrong.field() != ConnectForm.Field.ADDRESS);
-                            problem.setText(
-                                    texts.get("connect.wrong." + wrong.field(), wrong.details()));
+                            problem.setText(texts.get("connect.wrong." + wrong.field(), wrong.details()));
                             Nodes.show(problem, true);
                         },
                         () -> Nodes.show(problem, false));

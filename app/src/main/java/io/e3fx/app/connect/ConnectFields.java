@@ -63,18 +63,13 @@ final class ConnectFields extends VBox {
         address.setPromptText("http://127.0.0.1:2379");
         name.setPromptText(texts.get("connection.name.prompt"));
         choices(kind, value -> texts.get("connection.kind." + value), Connection.Kind.values());
-        choices(
-                colour,
-                value -> texts.get("connection.colour." + value),
-                Connection.Colour.values());
+        choices(colour, value -> texts.get("connection.colour." + value), Connection.Colour.values());
         api.getItems().add(Optional.empty());
         for (ApiVersion each : ApiVersion.values()) {
             api.getItems().add(Optional.of(each));
         }
         api.setConverter(
-                words(value ->
-                        value.map(ApiVersion::toString)
-                                .orElseGet(() -> texts.get("connection.api.any"))));
+                words(value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
         api.setValue(Optional.empty());
         start.setPromptText(ClusterAccess.ROOT);
         KeyNames.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
@@ -90,9 +85,7 @@ final class ConnectFields extends VBox {
         more.setText(texts.get("connect.more"));
         more.getStyleClass().addAll("flat", "connect-more");
         more.selectedProperty()
-                .subscribe(isOpen ->
-                        more.setGraphic(
-                                new IconView(isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT)));
+                .subscribe(isOpen -> more.setGraphic(new IconView(isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT)));
         getChildren()
                 .addAll(
                         field("connect.address", address),
@@ -131,23 +124,22 @@ final class ConnectFields extends VBox {
     }
 
     private VBox details() {
-        VBox details =
-                new VBox(
-                        row(
-                                field("connect.user", user),
-                                field("connect.password", password),
-                                field("connect.start", start),
-                                narrow("connect.separator", separator),
-                                narrow("connection.api", api)),
-                        keychain,
-                        remark("connect.user.remark"),
-                        file("connect.ca", ca),
-                        file("connect.certificate", certificate),
-                        file("connect.key", key),
-                        field("connect.key.password", keyPassword),
-                        unchecked,
-                        field("connect.mapping", mapping),
-                        remark("connect.mapping.remark"));
+        VBox details = new VBox(
+                row(
+                        field("connect.user", user),
+                        field("connect.password", password),
+                        field("connect.start", start),
+                        narrow("connect.separator", separator),
+                        narrow("connection.api", api)),
+                keychain,
+                remark("connect.user.remark"),
+                file("connect.ca", ca),
+                file("connect.certificate", certificate),
+                file("connect.key", key),
+                field("connect.key.password", keyPassword),
+                unchecked,
+                field("connect.mapping", mapping),
+                remark("connect.mapping.remark"));
         details.getStyleClass().add("connect-details");
         return details;
     }
@@ -210,8 +202,7 @@ final class ConnectFields extends VBox {
         mapping.setText(form.mapping());
         start.setText(form.start());
         separator.setValue(form.separator());
-        cautions.forEach(
-                (caution, choice) -> choice.setSelected(form.cautions().contains(caution)));
+        cautions.forEach((caution, choice) -> choice.setSelected(form.cautions().contains(caution)));
     }
 
     /** What is in them now. */
@@ -245,17 +236,14 @@ final class ConnectFields extends VBox {
 
     private HBox cautions() {
         CheckBox production = caution(WriteCaution.PRODUCTION);
-        kind.valueProperty()
-                .subscribe(now -> production.setSelected(now == Connection.Kind.PRODUCTION));
-        production
-                .selectedProperty()
-                .subscribe(isSelected -> {
-                    if (isSelected) {
-                        kind.setValue(Connection.Kind.PRODUCTION);
-                    } else if (kind.getValue() == Connection.Kind.PRODUCTION) {
-                        kind.setValue(Connection.Kind.OTHER);
-                    }
-                });
+        kind.valueProperty().subscribe(now -> production.setSelected(now == Connection.Kind.PRODUCTION));
+        production.selectedProperty().subscribe(isSelected -> {
+            if (isSelected) {
+                kind.setValue(Connection.Kind.PRODUCTION);
+            } else if (kind.getValue() == Connection.Kind.PRODUCTION) {
+                kind.setValue(Connection.Kind.OTHER);
+            }
+        });
         HBox row = new HBox(caution(WriteCaution.READ_ONLY), production);
         row.getStyleClass().add("connect-cautions");
         return row;
@@ -303,10 +291,7 @@ final class ConnectFields extends VBox {
 
     private VBox file(String text, TextField path) {
         Button choose =
-                Nodes.button(
-                        Icon.DIRECTORY_OPEN,
-                        texts.get("connect.choose"),
-                        () -> choose(texts.get(text), path));
+                Nodes.button(Icon.DIRECTORY_OPEN, texts.get("connect.choose"), () -> choose(texts.get(text), path));
         choose.setAccessibleText(texts.get("connect.choose.accessible", texts.get(text)));
         choose.setMinWidth(Button.USE_PREF_SIZE);
         HBox.setHgrow(path, Priority.ALWAYS);

@@ -48,8 +48,7 @@ public record ConnectForm(
      * @param password opens the key, or nothing
      * @param check whether the server has to prove who it is
      */
-    public record Files(
-            String ca, String certificate, String key, String password, TlsFiles.Check check) {
+    public record Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
         /** None. */
         public static Files none() {
             return new Files("", "", "", "", TlsFiles.Check.ON);
@@ -57,12 +56,7 @@ public record ConnectForm(
 
         /** These, with no password. */
         static Files of(TlsFiles files) {
-            return new Files(
-                    text(files.trustedCa()),
-                    text(files.certificate()),
-                    text(files.key()),
-                    "",
-                    files.check());
+            return new Files(text(files.trustedCa()), text(files.certificate()), text(files.key()), "", files.check());
         }
 
         private static String text(Optional<Path> file) {
@@ -138,26 +132,17 @@ public record ConnectForm(
         Optional<Credentials> credentials = credentials();
         AddressMap map = parseMapping(mapping);
         try {
-            TlsFiles tls =
-                    new TlsFiles(
-                            path(files.ca()),
-                            path(files.certificate()),
-                            path(files.key()),
-                            files.check());
-            boolean isPlain =
-                    tls.equals(TlsFiles.none()) && endpoints.stream().noneMatch(Endpoint::isSecure);
-            ClusterAccess access =
-                    new ClusterAccess(
-                            endpoints,
-                            credentials,
-                            isPlain
-                                    ? Optional.empty()
-                                    : Optional.of(ClusterAccess.Tls.read(tls, files.password())),
-                            map,
-                            ClusterAccess.ROOT,
-                            ApiVersion.V2,
-                            cautions,
-                            separator);
+            TlsFiles tls = new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
+            boolean isPlain = tls.equals(TlsFiles.none()) && endpoints.stream().noneMatch(Endpoint::isSecure);
+            ClusterAccess access = new ClusterAccess(
+                    endpoints,
+                    credentials,
+                    isPlain ? Optional.empty() : Optional.of(ClusterAccess.Tls.read(tls, files.password())),
+                    map,
+                    ClusterAccess.ROOT,
+                    ApiVersion.V2,
+                    cautions,
+                    separator);
             // The v2 API knows slashes alone, so that anything else is meant for v3.
             ApiVersion api = separator == KeyNames.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start));
@@ -200,15 +185,14 @@ public record ConnectForm(
 
     private static AddressMap parseMapping(String text) throws WrongException {
         Map<Endpoint, Endpoint> reachable = new HashMap<>();
-        for (String line : text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList()) {
+        for (String line :
+                text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList()) {
             int equals = line.indexOf('=');
             if (equals < 0) {
                 throw new WrongException(Field.MAPPING, line);
             }
             try {
-                reachable.put(
-                        Endpoint.parse(line.substring(0, equals)),
-                        Endpoint.parse(line.substring(equals + 1)));
+                reachable.put(Endpoint.parse(line.substring(0, equals)), Endpoint.parse(line.substring(equals + 1)));
             } catch (IllegalArgumentException e) {
                 throw new WrongException(Field.MAPPING, String.valueOf(e.getMessage()));
             }

@@ -33,10 +33,8 @@ public final class ConnectViewModel implements AutoCloseable {
     private final Background background;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
-    private final ReadOnlyObjectWrapper<CheckResult> result =
-            new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
-    private final ReadOnlyObjectWrapper<Optional<Wrong>> wrong =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
+    private final ReadOnlyObjectWrapper<Optional<Wrong>> wrong = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
     private int run;
     private Optional<ClusterAccess> checked = Optional.empty();
@@ -70,9 +68,7 @@ public final class ConnectViewModel implements AutoCloseable {
         wrong.set(Optional.empty());
         result.set(CheckResult.NOTHING);
         phase.set(Phase.CHECKING);
-        running =
-                background.runInterruptibly(
-                        () -> checkNow(form, mine), outcome -> finish(outcome, usable));
+        running = background.runInterruptibly(() -> checkNow(form, mine), outcome -> finish(outcome, usable));
     }
 
     /** Gives the check up. */
@@ -87,11 +83,10 @@ public final class ConnectViewModel implements AutoCloseable {
 
     /** What was checked, if it can be used in spite of what was found: something spoke as etcd does. */
     public Optional<ClusterAccess> inSpiteOfAll() {
-        boolean isEtcd =
-                result.get()
-                        .step(CheckStep.VERSION)
-                        .filter(step -> step instanceof CheckResult.Step.Passed)
-                        .isPresent();
+        boolean isEtcd = result.get()
+                .step(CheckStep.VERSION)
+                .filter(step -> step instanceof CheckResult.Step.Passed)
+                .isPresent();
         return checked.filter(_ -> isEtcd && phase.get() == Phase.DONE);
     }
 
@@ -99,12 +94,10 @@ public final class ConnectViewModel implements AutoCloseable {
     public Optional<String> suggestedMapping() {
         return result.get()
                 .step(CheckStep.MEMBERS)
-                .flatMap(step ->
-                        step instanceof CheckResult.Step.Warned warned
-                                        && warned.finding()
-                                                instanceof ConnectionFinding.MembersElsewhere found
-                                ? Optional.of(lines(found))
-                                : Optional.empty());
+                .flatMap(step -> step instanceof CheckResult.Step.Warned warned
+                                && warned.finding() instanceof ConnectionFinding.MembersElsewhere found
+                        ? Optional.of(lines(found))
+                        : Optional.empty());
     }
 
     @Override
@@ -113,18 +106,14 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /** What came of it, made on another thread. */
-    private record Outcome(
-            Optional<ClusterAccess> access, CheckResult result, Optional<Wrong> wrong) {}
+    private record Outcome(Optional<ClusterAccess> access, CheckResult result, Optional<Wrong> wrong) {}
 
     private Outcome checkNow(ConnectForm form, int mine) throws InterruptedException {
         try {
             ClusterAccess access = form.access();
-            Consumer<CheckResult> progress =
-                    now -> background.mailbox().post(() -> showProgress(now, mine));
+            Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, mine));
             return new Outcome(
-                    Optional.of(access),
-                    new ConnectionCheck(access, clock, progress).run(),
-                    Optional.empty());
+                    Optional.of(access), new ConnectionCheck(access, clock, progress).run(), Optional.empty());
         } catch (ConnectForm.WrongException e) {
             return new Outcome(
                     Optional.empty(),
@@ -140,16 +129,13 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     private void finish(Outcome outcome, Consumer<? super ClusterAccess> usable) {
-        checked =
-                outcome.access()
-                        .map(access -> outcome.result().api().map(access::with).orElse(access));
+        checked = outcome.access()
+                .map(access -> outcome.result().api().map(access::with).orElse(access));
         result.set(outcome.result());
         wrong.set(outcome.wrong());
         phase.set(outcome.wrong().isPresent() ? Phase.IDLE : Phase.DONE);
-        boolean isClean =
-                outcome.result().isUsable()
-                        && outcome.result().steps().values().stream()
-                                .noneMatch(step -> isRemark(outcome.result(), step));
+        boolean isClean = outcome.result().isUsable()
+                && outcome.result().steps().values().stream().noneMatch(step -> isRemark(outcome.result(), step));
         if (isClean) {
             checked.ifPresent(usable);
         }
@@ -157,17 +143,13 @@ public final class ConnectViewModel implements AutoCloseable {
 
     /** By the v3 API only root may ask for members; others need no more than their keys. */
     private static boolean isRemark(CheckResult result, CheckResult.Step step) {
-        boolean mayNotAsk =
-                result.api().filter(api -> api == ApiVersion.V3).isPresent()
-                        && step
-                                instanceof
-                                CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
+        boolean mayNotAsk = result.api().filter(api -> api == ApiVersion.V3).isPresent()
+                && step instanceof CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
         return step instanceof CheckResult.Step.Warned && !mayNotAsk;
     }
 
     private static String lines(ConnectionFinding.MembersElsewhere found) {
-        TreeMap<Endpoint, Endpoint> reachable =
-                new TreeMap<>(java.util.Comparator.comparing(Endpoint::toString));
+        TreeMap<Endpoint, Endpoint> reachable = new TreeMap<>(java.util.Comparator.comparing(Endpoint::toString));
         found.members().forEach(member -> reachable.put(member.advertised(), member.suggested()));
         return ConnectForm.lines(reachable);
     }

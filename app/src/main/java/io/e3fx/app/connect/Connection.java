@@ -62,26 +62,20 @@ public record Connection(
 
     /** One that is not kept. */
     public static Connection of(ConnectForm form) {
-        return new Connection(
-                "", "", Kind.OTHER, Colour.NONE, Optional.empty(), Secrets.ASKED, form);
+        return new Connection("", "", Kind.OTHER, Colour.NONE, Optional.empty(), Secrets.ASKED, form);
     }
 
     /** The same with what is asked for now, as far as files and words say it. */
     public Connection with(ClusterAccess access) {
-        ConnectForm now =
-                new ConnectForm(
-                        String.join(",", access.addressTexts()),
-                        access.credentials().map(Credentials::user).orElse(""),
-                        "",
-                        access.tls()
-                                .map(tls -> ConnectForm.Files.of(tls.files()))
-                                .orElseGet(ConnectForm.Files::none),
-                        ConnectForm.lines(access.addresses().reachable()),
-                        access.start().equals(ClusterAccess.ROOT)
-                                ? ""
-                                : KeyNames.text(access.start()),
-                        access.cautions(),
-                        access.separator());
+        ConnectForm now = new ConnectForm(
+                String.join(",", access.addressTexts()),
+                access.credentials().map(Credentials::user).orElse(""),
+                "",
+                access.tls().map(tls -> ConnectForm.Files.of(tls.files())).orElseGet(ConnectForm.Files::none),
+                ConnectForm.lines(access.addresses().reachable()),
+                access.start().equals(ClusterAccess.ROOT) ? "" : KeyNames.text(access.start()),
+                access.cautions(),
+                access.separator());
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 

@@ -12,8 +12,7 @@ public final class Connections {
     private Connections() {}
 
     /** With this one in the place of that which had its old name, or of one that has its name; else behind the others. */
-    public static List<Connection> with(
-            List<Connection> all, Optional<String> oldName, Connection connection) {
+    public static List<Connection> with(List<Connection> all, Optional<String> oldName, Connection connection) {
         List<Connection> next = new ArrayList<>();
         boolean isPut = false;
         for (Connection each : all) {

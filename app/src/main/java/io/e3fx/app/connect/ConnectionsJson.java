@@ -27,9 +27,7 @@ public final class ConnectionsJson {
     /** A file to give away. */
     public static String render(List<Connection> connections) {
         String lines =
-                connections.stream()
-                        .map(connection -> "  " + json(connection))
-                        .collect(Collectors.joining(",\n"));
+                connections.stream().map(connection -> "  " + json(connection)).collect(Collectors.joining(",\n"));
         return "{\"" + LIST + "\":[\n" + lines + "\n]}\n";
     }
 
@@ -64,11 +62,7 @@ public final class ConnectionsJson {
         json = with(json, "check", word(form.files().check()));
         json = with(json, "mapping", form.mapping());
         json = with(json, "start", form.start());
-        json =
-                with(
-                        json,
-                        "separator",
-                        form.separator() == KeyNames.SLASH ? "" : "" + form.separator());
+        json = with(json, "separator", form.separator() == KeyNames.SLASH ? "" : "" + form.separator());
         return form.cautions().contains(WriteCaution.READ_ONLY) ? json.with(READ_ONLY, true) : json;
     }
 

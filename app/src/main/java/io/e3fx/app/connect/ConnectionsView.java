@@ -62,20 +62,14 @@ public final class ConnectionsView extends VBox {
 
     /** Shows these, by group and name. */
     public void show(List<Connection> connections) {
-        MenuButton menu =
-                menu(
-                        texts.get("connections.more"),
-                        item("connections.takeFile", Icon.DIRECTORY_OPEN, actions::takeFile),
-                        item("connections.giveFile", Icon.SAVE, actions::giveFile));
+        MenuButton menu = menu(
+                texts.get("connections.more"),
+                item("connections.takeFile", Icon.DIRECTORY_OPEN, actions::takeFile),
+                item("connections.giveFile", Icon.SAVE, actions::giveFile));
         menu.setId("connections-more");
         Button add = Nodes.iconButton(Icon.ADD, texts.get("connections.add"), actions::add);
         add.setId("connections-add");
-        HBox title =
-                new HBox(
-                        Nodes.label(texts.get("connections.title"), "section-title"),
-                        Nodes.spacer(),
-                        add,
-                        menu);
+        HBox title = new HBox(Nodes.label(texts.get("connections.title"), "section-title"), Nodes.spacer(), add, menu);
         title.setAlignment(Pos.CENTER_LEFT);
         getChildren().setAll(title);
         if (connections.isEmpty()) {
@@ -84,9 +78,8 @@ public final class ConnectionsView extends VBox {
             getChildren().add(none);
         }
         List<Connection> sorted = new ArrayList<>(connections);
-        sorted.sort(
-                Comparator.comparing(ConnectionsView::groupOrder)
-                        .thenComparing(each -> each.name().toLowerCase(Locale.ROOT)));
+        sorted.sort(Comparator.comparing(ConnectionsView::groupOrder)
+                .thenComparing(each -> each.name().toLowerCase(Locale.ROOT)));
         String group = "";
         for (Connection connection : sorted) {
             if (!connection.group().equals(group)) {
@@ -110,11 +103,10 @@ public final class ConnectionsView extends VBox {
         name.getStyleClass().add("connection-words");
         if (connection.kind() != Connection.Kind.OTHER) {
             name.getChildren()
-                    .add(
-                            Nodes.label(
-                                    texts.get("connection.kind." + connection.kind()),
-                                    "connection-kind",
-                                    "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
+                    .add(Nodes.label(
+                            texts.get("connection.kind." + connection.kind()),
+                            "connection-kind",
+                            "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
         }
         VBox lines = new VBox(name, Nodes.label(first, "connection-address"));
         HBox words = new HBox(mark(connection.colour()), lines);
@@ -123,20 +115,19 @@ public final class ConnectionsView extends VBox {
         Button open = new Button();
         open.setGraphic(words);
         open.setId("connection-" + connection.name());
-        open.setAccessibleText(
-                texts.get("connection.open", connection.name(), connection.form().addresses()));
+        open.setAccessibleText(texts.get(
+                "connection.open", connection.name(), connection.form().addresses()));
         open.getStyleClass().addAll(Styles.FLAT, "connection-open");
         open.setOnAction(_ -> actions.open(connection));
         open.setAlignment(Pos.CENTER_LEFT);
         open.setMaxWidth(Double.MAX_VALUE);
         open.setTooltip(new Tooltip(addresses));
         HBox.setHgrow(open, Priority.ALWAYS);
-        MenuButton menu =
-                menu(
-                        texts.get("connection.more", connection.name()),
-                        item("connection.edit", Icon.EDIT, connection, actions::edit),
-                        item("connection.duplicate", Icon.COPY, connection, actions::duplicate),
-                        item("connection.delete", Icon.DELETE, connection, actions::delete));
+        MenuButton menu = menu(
+                texts.get("connection.more", connection.name()),
+                item("connection.edit", Icon.EDIT, connection, actions::edit),
+                item("connection.duplicate", Icon.COPY, connection, actions::duplicate),
+                item("connection.delete", Icon.DELETE, connection, actions::delete));
         HBox row = new HBox(open, menu);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
@@ -145,8 +136,7 @@ public final class ConnectionsView extends VBox {
     /** A spot of this colour. */
     public static Region mark(Connection.Colour colour) {
         Region mark = new Region();
-        mark.getStyleClass()
-                .addAll("connection-mark", "mark-" + colour.name().toLowerCase(Locale.ROOT));
+        mark.getStyleClass().addAll("connection-mark", "mark-" + colour.name().toLowerCase(Locale.ROOT));
         return mark;
     }
 
@@ -157,8 +147,7 @@ public final class ConnectionsView extends VBox {
         return menu;
     }
 
-    private MenuItem item(
-            String text, Icon icon, Connection connection, Consumer<Connection> action) {
+    private MenuItem item(String text, Icon icon, Connection connection, Consumer<Connection> action) {
         return item(text, icon, () -> action.accept(connection));
     }
 

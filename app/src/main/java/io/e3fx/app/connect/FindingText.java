@@ -31,13 +31,8 @@ final class FindingText {
             case ConnectionFinding.PlainServer f -> texts.get("check.plainServer", f.address());
             case ConnectionFinding.TlsServer f -> texts.get("check.tlsServer", f.address());
             case ConnectionFinding.Expired f ->
-                    texts.get(
-                            "check.expired",
-                            DAY.format(f.notBefore()),
-                            DAY.format(f.notAfter()),
-                            f.issuer());
-            case ConnectionFinding.OtherName f ->
-                    texts.get("check.otherName", f.host(), String.join(", ", f.names()));
+                texts.get("check.expired", DAY.format(f.notBefore()), DAY.format(f.notAfter()), f.issuer());
+            case ConnectionFinding.OtherName f -> texts.get("check.otherName", f.host(), String.join(", ", f.names()));
             case ConnectionFinding.Untrusted f -> texts.get("check.untrusted", f.issuer());
             case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");
             case ConnectionFinding.NoTls f -> texts.get("check.noTls", f.details());
@@ -47,11 +42,11 @@ final class FindingText {
             case ConnectionFinding.WrongUser f -> texts.get("check.wrongUser", f.user(), f.start());
             case ConnectionFinding.NoStart f -> texts.get("check.noStart", f.start());
             case ConnectionFinding.MembersElsewhere f ->
-                    texts.get(
-                            "check.elsewhere",
-                            f.members().stream()
-                                    .map(m -> m.name() + " (" + m.advertised() + ")")
-                                    .collect(Collectors.joining(", ")));
+                texts.get(
+                        "check.elsewhere",
+                        f.members().stream()
+                                .map(m -> m.name() + " (" + m.advertised() + ")")
+                                .collect(Collectors.joining(", ")));
             case ConnectionFinding.Other f -> sentences.apply(f.problem());
         };
     }

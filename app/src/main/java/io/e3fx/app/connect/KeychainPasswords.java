@@ -56,6 +56,8 @@ public final class KeychainPasswords {
 
     private static String key(ConnectForm form) {
         return "key "
-                + (form.files().key().isBlank() ? form.files().certificate() : form.files().key());
+                + (form.files().key().isBlank()
+                        ? form.files().certificate()
+                        : form.files().key());
     }
 }

@@ -24,11 +24,7 @@ public final class PasswordDialog extends RequestDialog {
      *
      * @param answered given the connection with its password, or nothing when nobody wants to say it
      */
-    public PasswordDialog(
-            Window owner,
-            Connection connection,
-            Texts texts,
-            Consumer<Optional<Connection>> answered) {
+    public PasswordDialog(Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> answered) {
         super(
                 owner,
                 Icon.CONNECT,
@@ -37,12 +33,11 @@ public final class PasswordDialog extends RequestDialog {
                 button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.connection = connection;
         boolean isMissing = connection.secrets() == Connection.Secrets.KEYCHAIN;
-        Label sentence =
-                Nodes.label(
-                        texts.get(
-                                isMissing ? "connection.ask.missing" : "connection.ask.sentence",
-                                connection.form().addresses()),
-                        "dialog-sentence");
+        Label sentence = Nodes.label(
+                texts.get(
+                        isMissing ? "connection.ask.missing" : "connection.ask.sentence",
+                        connection.form().addresses()),
+                "dialog-sentence");
         sentence.setWrapText(true);
         sentence.setMinHeight(Label.USE_PREF_SIZE);
         password.setId("ask-password");
@@ -57,14 +52,9 @@ public final class PasswordDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        answer =
-                Optional.of(
-                        connection.with(
-                                connection
-                                        .form()
-                                        .with(
-                                                password.getText(),
-                                                connection.form().files().password())));
+        answer = Optional.of(connection.with(connection
+                .form()
+                .with(password.getText(), connection.form().files().password())));
         close();
     }
 }

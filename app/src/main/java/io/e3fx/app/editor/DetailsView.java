@@ -63,10 +63,9 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        subscriptions.add(
-                model.stateProperty()
-                        .subscribe(_ ->
-                                mailbox.post(() -> show(model.stateProperty().get().shown()))));
+        subscriptions.add(model.stateProperty()
+                .subscribe(
+                        _ -> mailbox.post(() -> show(model.stateProperty().get().shown()))));
     }
 
     @Override
@@ -93,18 +92,11 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             property("details.createdIndex", "created-index", Texts.number(now.createdIndex()));
         }
         now.value()
-                .ifPresent(value ->
-                        property(
-                                "details.size",
-                                "size",
-                                texts.get(
-                                        "details.bytes",
-                                        Texts.number(
-                                                value.getBytes(StandardCharsets.UTF_8).length))));
-        property(
-                "details.kind",
-                "kind",
-                texts.get(now.isDirectory() ? "details.directory" : "details.key"));
+                .ifPresent(value -> property(
+                        "details.size",
+                        "size",
+                        texts.get("details.bytes", Texts.number(value.getBytes(StandardCharsets.UTF_8).length))));
+        property("details.kind", "kind", texts.get(now.isDirectory() ? "details.directory" : "details.key"));
         addTime(now);
         addCurl(now);
     }
@@ -120,8 +112,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     private void addCurl(KeyNode node) {
         RequestText text = requestText.get();
-        content.getChildren()
-                .add(Nodes.label(texts.get("details.curl"), "section-title", "later-section"));
+        content.getChildren().add(Nodes.label(texts.get("details.curl"), "section-title", "later-section"));
         line(
                 "details.curl.get",
                 text.curl(
@@ -144,11 +135,10 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         code.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(code, Priority.ALWAYS);
         String title = texts.get(name);
-        Node copy =
-                Nodes.iconButton(
-                        Icon.COPY,
-                        texts.get("details.curl.copy", title),
-                        () -> actions.copy(command, texts.get("copied.line.CURL")));
+        Node copy = Nodes.iconButton(
+                Icon.COPY,
+                texts.get("details.curl.copy", title),
+                () -> actions.copy(command, texts.get("copied.line.CURL")));
         Label heading = Nodes.label(title, "property-name");
         heading.setWrapText(true);
         HBox head = new HBox(heading, Nodes.spacer(), copy);

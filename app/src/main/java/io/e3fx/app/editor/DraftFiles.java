@@ -146,10 +146,7 @@ final class DraftFiles {
 
     private void createPrivate(Path file) throws IOException {
         if (hasPermissions()) {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } else {
             Files.createFile(file);
         }
@@ -162,9 +159,7 @@ final class DraftFiles {
     /** A key may be longer than a file's name and hold what no file's name may. */
     private Path file(String key) {
         try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(key.getBytes(StandardCharsets.UTF_16BE));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_16BE));
             return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);

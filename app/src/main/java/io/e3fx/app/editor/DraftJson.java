@@ -32,12 +32,11 @@ final class DraftJson {
             out.writeStringProperty("key", draft.key());
             writeNode(out, draft.base(), Names.BASE);
             out.writeStringProperty("text", draft.text());
-            draft.merge()
-                    .ifPresent(merge -> {
-                        writeNode(out, merge.theirs(), Names.THEIRS);
-                        out.writeStringProperty("merged", merge.progress().text());
-                        out.writeStringProperty("conflicts", merge.progress().conflicts());
-                    });
+            draft.merge().ifPresent(merge -> {
+                writeNode(out, merge.theirs(), Names.THEIRS);
+                out.writeStringProperty("merged", merge.progress().text());
+                out.writeStringProperty("conflicts", merge.progress().conflicts());
+            });
             out.writeEndObject();
         }
         return text.toString();
@@ -60,42 +59,26 @@ final class DraftJson {
             require(in.currentToken() == JsonToken.END_OBJECT);
         }
         require(field(fields, "version").equals(String.valueOf(VERSION)));
-        Optional<UnfinishedMerge> merge =
-                fields.containsKey("merged")
-                        ? Optional.of(
-                                new UnfinishedMerge(
-                                        node(fields, Names.THEIRS),
-                                        MergeProgress.parse(
-                                                field(fields, "merged"),
-                                                field(fields, "conflicts"))))
-                        : Optional.empty();
+        Optional<UnfinishedMerge> merge = fields.containsKey("merged")
+                ? Optional.of(new UnfinishedMerge(
+                        node(fields, Names.THEIRS),
+                        MergeProgress.parse(field(fields, "merged"), field(fields, "conflicts"))))
+                : Optional.empty();
         return new Draft(node(fields, Names.BASE), field(fields, "text"), merge);
     }
 
     /** What the parts of a node are called. */
-    private record Names(
-            String value,
-            String modifiedIndex,
-            String createdIndex,
-            String expiration,
-            String lease) {
-        static final Names BASE =
-                new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
+    private record Names(String value, String modifiedIndex, String createdIndex, String expiration, String lease) {
+        static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
         static final Names THEIRS =
-                new Names(
-                        "theirs",
-                        "theirModifiedIndex",
-                        "theirCreatedIndex",
-                        "theirExpiration",
-                        "theirLease");
+                new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
     }
 
     private static void writeNode(JsonGenerator out, KeyNode node, Names names) {
         out.writeStringProperty(names.value(), node.value().orElse(""));
         out.writeNumberProperty(names.modifiedIndex(), node.modifiedIndex());
         out.writeNumberProperty(names.createdIndex(), node.createdIndex());
-        node.expiration()
-                .ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
+        node.expiration().ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
         if (node.lease() != 0) {
             out.writeNumberProperty(names.lease(), node.lease());
         }

@@ -178,14 +178,10 @@ final class DraftKeeper {
             return;
         }
         isRetryDue = true;
-        background
-                .mailbox()
-                .postAfter(
-                        retry,
-                        () -> {
-                            isRetryDue = false;
-                            keep();
-                        });
+        background.mailbox().postAfter(retry, () -> {
+            isRetryDue = false;
+            keep();
+        });
         Duration twice = retry.multipliedBy(2);
         retry = twice.compareTo(LONGEST_RETRY) < 0 ? twice : LONGEST_RETRY;
     }

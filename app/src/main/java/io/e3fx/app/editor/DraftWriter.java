@@ -52,8 +52,7 @@ final class DraftWriter {
                 continue;
             }
             kept.add(draft);
-            if (!draft.equals(written.get(draft.key()))
-                    && attempt(problems, () -> files.save(draft))) {
+            if (!draft.equals(written.get(draft.key())) && attempt(problems, () -> files.save(draft))) {
                 written.put(draft.key(), draft);
             }
         }
@@ -62,9 +61,8 @@ final class DraftWriter {
 
     private List<Draft> ordered(Map<String, Draft> wanted) {
         return wanted.values().stream()
-                .sorted(
-                        Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
-                                .thenComparing(Draft::key))
+                .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
+                        .thenComparing(Draft::key))
                 .toList();
     }
 

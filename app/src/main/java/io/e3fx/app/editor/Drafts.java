@@ -64,13 +64,10 @@ public final class Drafts {
      * drafts are for the next one.
      */
     public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
-        return keepers.computeIfAbsent(
-                        clusterId,
-                        id -> {
-                            DraftFiles files = new DraftFiles(home.resolve(folderName(id)), limits);
-                            return new DraftKeeper(
-                                    new DraftWriter(files, limits), background, firstRetry);
-                        })
+        return keepers.computeIfAbsent(clusterId, id -> {
+                    DraftFiles files = new DraftFiles(home.resolve(folderName(id)), limits);
+                    return new DraftKeeper(new DraftWriter(files, limits), background, firstRetry);
+                })
                 .join(editor, listener);
     }
 

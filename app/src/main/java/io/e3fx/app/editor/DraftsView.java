@@ -42,14 +42,12 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         list.setId("drafts-list");
         list.setAccessibleText(texts.get("drafts.accessible"));
         list.setCellFactory(_ -> new DraftCell());
-        list.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ENTER) {
-                        chosen().ifPresent(open);
-                        press.consume();
-                    }
-                });
+        list.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER) {
+                chosen().ifPresent(open);
+                press.consume();
+            }
+        });
         empty.say(Icon.EDIT, texts.get("drafts.none.title"), texts.get("drafts.none.sentence"));
         getChildren().addAll(list, empty);
         subscriptions.add(model.draftKeysProperty().subscribe(this::show));
@@ -79,13 +77,11 @@ public final class DraftsView extends StackPane implements AutoCloseable {
     /** One draft: its key, and what it is built on. */
     private final class DraftCell extends ListCell<String> {
         DraftCell() {
-            addEventHandler(
-                    MouseEvent.MOUSE_CLICKED,
-                    click -> {
-                        if (click.getClickCount() == 2 && getItem() != null) {
-                            open.accept(getItem());
-                        }
-                    });
+            addEventHandler(MouseEvent.MOUSE_CLICKED, click -> {
+                if (click.getClickCount() == 2 && getItem() != null) {
+                    open.accept(getItem());
+                }
+            });
         }
 
         @Override

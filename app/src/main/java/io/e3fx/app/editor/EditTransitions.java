@@ -30,12 +30,10 @@ final class EditTransitions {
     static EditState next(EditState state, Input input) {
         return switch (input) {
             case Input.Chosen chosen ->
-                    chosen.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
+                chosen.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
             case Input.Read read -> read(state, read.node());
-            case Input.NotThere notThere ->
-                    isAbout(state, notThere.key()) ? notThere(state, notThere.key()) : state;
-            case Input.NotRead notRead ->
-                    isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
+            case Input.NotThere notThere -> isAbout(state, notThere.key()) ? notThere(state, notThere.key()) : state;
+            case Input.NotRead notRead -> isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
             case Input.Begin _ -> begin(state);
             case Input.Hold hold -> hold(state, hold.why());
             case Input.Typed typed -> typed(state, typed.draft());
@@ -44,14 +42,12 @@ final class EditTransitions {
             case Input.CreateAgain _ -> createAgain(state);
             case Input.Saved saved -> saved(state, saved.node());
             case Input.Refused _ ->
-                    state instanceof Saving saving
-                            ? new Comparing(saving.base(), saving.draft())
-                            : state;
+                state instanceof Saving saving ? new Comparing(saving.base(), saving.draft()) : state;
             case Input.NotSaved notSaved -> notSaved(state, notSaved.problem());
             case Input.Unanswered unanswered ->
-                    state instanceof Saving saving
-                            ? new Resolving(saving.base(), saving.draft(), unanswered.details())
-                            : state;
+                state instanceof Saving saving
+                        ? new Resolving(saving.base(), saving.draft(), unanswered.details())
+                        : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
@@ -72,10 +68,8 @@ final class EditTransitions {
         return switch (state) {
             case Loading _, Gone _, Unreadable _, Viewing _ -> new Viewing(node);
             // A member that lags behind answers with what was there before the draft began.
-            case Editing editing when node.modifiedIndex() < editing.base().modifiedIndex() ->
-                    state;
-            case Editing editing ->
-                    withTheirs(editing.base(), editing.draft(), node, editing.note());
+            case Editing editing when node.modifiedIndex() < editing.base().modifiedIndex() -> state;
+            case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Comparing comparing -> compared(comparing, node);
             case Resolving resolving -> resolved(resolving, node);
             case Saving _, Nothing _ -> state;
@@ -100,14 +94,11 @@ final class EditTransitions {
 
     /** What the key holds now tells whether the save has happened after all. */
     private static EditState resolved(Resolving resolving, KeyNode node) {
-        boolean isMine =
-                node.modifiedIndex() > resolving.base().modifiedIndex()
-                        && isValue(node, resolving.draft());
+        boolean isMine = node.modifiedIndex() > resolving.base().modifiedIndex() && isValue(node, resolving.draft());
         if (isMine) {
             return new Viewing(node, Remark.SAVED_AFTER_ALL);
         }
-        return withTheirs(
-                resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
+        return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
     }
 
     /** Where only the index or the time to live is another, the draft is from now on one on what is there now. */
@@ -124,46 +115,33 @@ final class EditTransitions {
     private static EditState notThere(EditState state, String key) {
         return switch (state) {
             case Gone gone -> gone;
-            case Loading _, Unreadable _, Viewing _, Nothing _ ->
-                    new Gone(key, Theirs.Removal.UNKNOWN);
+            case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
             case Editing editing ->
-                    new Editing(
-                            editing.base(),
-                            editing.draft(),
-                            editing.theirs() instanceof Theirs.Removed known ? known : GONE,
-                            editing.note());
-            case Comparing comparing ->
-                    new Editing(comparing.base(), comparing.draft(), GONE, new Note.Conflict());
+                new Editing(
+                        editing.base(),
+                        editing.draft(),
+                        editing.theirs() instanceof Theirs.Removed known ? known : GONE,
+                        editing.note());
+            case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), GONE, new Note.Conflict());
             case Resolving resolving ->
-                    new Editing(
-                            resolving.base(),
-                            resolving.draft(),
-                            GONE,
-                            new Note.Unknown(resolving.details()));
+                new Editing(resolving.base(), resolving.draft(), GONE, new Note.Unknown(resolving.details()));
             case Saving _ -> state;
         };
     }
 
     private static EditState notRead(EditState state, Input.NotRead notRead) {
         return switch (state) {
-            case Loading _, Gone _, Unreadable _ ->
-                    new Unreadable(notRead.key(), notRead.problem());
-            case Comparing comparing ->
-                    new Editing(comparing.base(), comparing.draft(), SAME, new Note.Conflict());
+            case Loading _, Gone _, Unreadable _ -> new Unreadable(notRead.key(), notRead.problem());
+            case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), SAME, new Note.Conflict());
             case Resolving resolving ->
-                    new Editing(
-                            resolving.base(),
-                            resolving.draft(),
-                            SAME,
-                            new Note.Unknown(resolving.details()));
+                new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
     }
 
     private static EditState hold(EditState state, Remark why) {
         return switch (state) {
-            case Viewing viewing when !viewing.node().isDirectory() ->
-                    new Viewing(viewing.node(), why);
+            case Viewing viewing when !viewing.node().isDirectory() -> new Viewing(viewing.node(), why);
             case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), why);
             default -> state;
         };
@@ -192,12 +170,8 @@ final class EditTransitions {
                 && editing.isAlreadyThere()) {
             return new Viewing(now, Remark.ALREADY_SO);
         }
-        return state instanceof Editing editing
-                        && editing.isChanged()
-                        && !(editing.theirs() instanceof Theirs.Removed)
-                ? warned(editing)
-                        .orElseGet(
-                                () -> new Saving(editing.base(), editing.draft(), editing.theirs()))
+        return state instanceof Editing editing && editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed)
+                ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }
 
@@ -224,11 +198,7 @@ final class EditTransitions {
     private static Optional<EditState> warned(Editing editing) {
         return ValueWarning.of(editing.base().value().orElse(""), editing.draft())
                 .map(warning ->
-                        new Editing(
-                                editing.base(),
-                                editing.draft(),
-                                editing.theirs(),
-                                new Note.Warned(warning)));
+                        new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
     }
 
     private static EditState saved(EditState state, KeyNode node) {
@@ -243,8 +213,7 @@ final class EditTransitions {
 
     private static EditState notSaved(EditState state, Problem problem) {
         return state instanceof Saving saving
-                ? new Editing(
-                        saving.base(), saving.draft(), saving.theirs(), new Note.Failed(problem))
+                ? new Editing(saving.base(), saving.draft(), saving.theirs(), new Note.Failed(problem))
                 : state;
     }
 
@@ -253,24 +222,20 @@ final class EditTransitions {
             return state;
         }
         return switch (state) {
-            case Viewing viewing ->
-                    node.modifiedIndex() > viewing.node().modifiedIndex()
-                            ? new Viewing(node)
-                            : state;
+            case Viewing viewing -> node.modifiedIndex() > viewing.node().modifiedIndex() ? new Viewing(node) : state;
             case Gone _, Unreadable _ -> new Viewing(node);
-            case Editing editing when isNews(node, editing.base(), editing.theirs()) ->
-                    withTheirs(editing.base(), editing.draft(), node, editing.note());
-            case Saving saving when isNews(node, saving.base(), saving.theirs()) ->
-                    new Saving(saving.base(), saving.draft(), new Theirs.Changed(node));
+            case Editing editing
+            when isNews(node, editing.base(), editing.theirs()) ->
+                withTheirs(editing.base(), editing.draft(), node, editing.note());
+            case Saving saving
+            when isNews(node, saving.base(), saving.theirs()) ->
+                new Saving(saving.base(), saving.draft(), new Theirs.Changed(node));
             case Nothing _, Loading _, Editing _, Saving _, Comparing _, Resolving _ -> state;
         };
     }
 
     private static boolean isNews(KeyNode node, KeyNode base, Theirs theirs) {
-        long known =
-                theirs instanceof Theirs.Changed changed
-                        ? changed.node().modifiedIndex()
-                        : base.modifiedIndex();
+        long known = theirs instanceof Theirs.Changed changed ? changed.node().modifiedIndex() : base.modifiedIndex();
         return node.modifiedIndex() > known;
     }
 
@@ -280,17 +245,16 @@ final class EditTransitions {
         }
         return switch (state) {
             case Viewing viewing ->
-                    removed.modifiedIndex() > viewing.node().modifiedIndex()
-                            ? new Gone(removed.key(), removed.how())
-                            : state;
+                removed.modifiedIndex() > viewing.node().modifiedIndex()
+                        ? new Gone(removed.key(), removed.how())
+                        : state;
             case Editing editing ->
-                    new Editing(
-                            editing.base(),
-                            editing.draft(),
-                            new Theirs.Removed(removed.modifiedIndex(), removed.how()),
-                            editing.note());
-            case Nothing _, Loading _, Gone _, Unreadable _, Saving _, Comparing _, Resolving _ ->
-                    state;
+                new Editing(
+                        editing.base(),
+                        editing.draft(),
+                        new Theirs.Removed(removed.modifiedIndex(), removed.how()),
+                        editing.note());
+            case Nothing _, Loading _, Gone _, Unreadable _, Saving _, Comparing _, Resolving _ -> state;
         };
     }
 
@@ -306,8 +270,7 @@ final class EditTransitions {
     }
 
     private static EditState keepMine(EditState state) {
-        return state instanceof Editing editing
-                        && editing.theirs() instanceof Theirs.Changed changed
+        return state instanceof Editing editing && editing.theirs() instanceof Theirs.Changed changed
                 ? new Editing(changed.node(), editing.draft(), SAME, NONE)
                 : state;
     }
@@ -317,12 +280,11 @@ final class EditTransitions {
         if (!(state instanceof Editing editing)) {
             return state;
         }
-        Theirs still =
-                switch (editing.theirs()) {
-                    case Theirs.Removed removed -> removed;
-                    case Theirs.Changed changed -> newer(changed.node(), merged.theirs());
-                    case Theirs.Same _ -> newer(editing.base(), merged.theirs());
-                };
+        Theirs still = switch (editing.theirs()) {
+            case Theirs.Removed removed -> removed;
+            case Theirs.Changed changed -> newer(changed.node(), merged.theirs());
+            case Theirs.Same _ -> newer(editing.base(), merged.theirs());
+        };
         return new Editing(merged.theirs(), merged.draft(), still, NONE);
     }
 

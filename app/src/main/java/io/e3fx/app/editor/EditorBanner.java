@@ -64,8 +64,7 @@ final class EditorBanner {
                     EditState.Unreadable _,
                     EditState.Saving _,
                     EditState.Comparing _,
-                    EditState.Resolving _ ->
-                    banner.hide();
+                    EditState.Resolving _ -> banner.hide();
         }
     }
 
@@ -88,25 +87,25 @@ final class EditorBanner {
         switch (viewing.remark()) {
             case NONE -> banner.hide();
             case ALREADY_SO ->
-                    banner.say(
-                            Banner.Tone.INFO,
-                            texts.get("banner.alreadySo.title"),
-                            texts.get("banner.alreadySo.sentence", index));
+                banner.say(
+                        Banner.Tone.INFO,
+                        texts.get("banner.alreadySo.title"),
+                        texts.get("banner.alreadySo.sentence", index));
             case SAVED_AFTER_ALL ->
-                    banner.say(
-                            Banner.Tone.INFO,
-                            texts.get("banner.savedAfterAll.title"),
-                            texts.get("banner.savedAfterAll.sentence", index));
+                banner.say(
+                        Banner.Tone.INFO,
+                        texts.get("banner.savedAfterAll.title"),
+                        texts.get("banner.savedAfterAll.sentence", index));
             case TOO_MANY_DRAFTS ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.tooManyDrafts.title"),
-                            texts.get("banner.tooManyDrafts.sentence"));
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.tooManyDrafts.title"),
+                        texts.get("banner.tooManyDrafts.sentence"));
             case DRAFT_ELSEWHERE ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.draftElsewhere.title"),
-                            texts.get("banner.draftElsewhere.sentence"));
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.draftElsewhere.title"),
+                        texts.get("banner.draftElsewhere.sentence"));
         }
     }
 
@@ -117,14 +116,15 @@ final class EditorBanner {
         }
         switch (editing.theirs()) {
             case Theirs.Removed removed -> showRemoved(editing.base(), removed);
-            case Theirs.Changed changed when editing.isAlreadyThere() ->
-                    banner.say(
-                            Banner.Tone.INFO,
-                            texts.get("banner.alreadySo.title"),
-                            texts.get(
-                                    "banner.alreadySo.typed",
-                                    Texts.number(changed.node().modifiedIndex())),
-                            small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
+            case Theirs.Changed changed
+            when editing.isAlreadyThere() ->
+                banner.say(
+                        Banner.Tone.INFO,
+                        texts.get("banner.alreadySo.title"),
+                        texts.get(
+                                "banner.alreadySo.typed",
+                                Texts.number(changed.node().modifiedIndex())),
+                        small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());
             case Theirs.Same _ -> showNote(editing.note());
         }
@@ -134,32 +134,31 @@ final class EditorBanner {
         Node saveAnyway = small(texts.get("banner.saveAnyway"), model::saveAnyway);
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.replaced.title"),
-                            texts.get("banner.replaced.sentence", count),
-                            saveAnyway);
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.replaced.title"),
+                        texts.get("banner.replaced.sentence", count),
+                        saveAnyway);
             case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.broken.title", texts.get("format." + format)),
-                            texts.get(
-                                    "banner.broken.sentence",
-                                    String.valueOf(error.line()),
-                                    String.valueOf(error.column()),
-                                    error.message()),
-                            saveAnyway);
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.broken.title", texts.get("format." + format)),
+                        texts.get(
+                                "banner.broken.sentence",
+                                String.valueOf(error.line()),
+                                String.valueOf(error.column()),
+                                error.message()),
+                        saveAnyway);
         }
     }
 
     private void showRemoved(KeyNode base, Theirs.Removed removed) {
         Optional<String> way = own.way(base.key(), removed.modifiedIndex());
-        String whose =
-                switch (removed.how()) {
-                    case UNKNOWN -> "banner.gone";
-                    case DELETED -> "banner.removed";
-                    case EXPIRED -> "banner.expired";
-                };
+        String whose = switch (removed.how()) {
+            case UNKNOWN -> "banner.gone";
+            case DELETED -> "banner.removed";
+            case EXPIRED -> "banner.expired";
+        };
         banner.say(
                 Banner.Tone.DANGER,
                 texts.get((way.isPresent() ? "banner.ownRemoved" : whose) + ".title"),
@@ -175,17 +174,12 @@ final class EditorBanner {
         Optional<String> way = own.way(now.key(), now.modifiedIndex());
         banner.say(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
-                texts.get(
-                        what + (way.isPresent() ? ".own" : ".title"),
-                        Texts.number(now.modifiedIndex())),
-                way.map(words -> ownSentence(editing, now, words))
-                        .orElseGet(() -> texts.get(what + ".sentence")),
+                texts.get(what + (way.isPresent() ? ".own" : ".title"), Texts.number(now.modifiedIndex())),
+                way.map(words -> ownSentence(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
                 small(texts.get("banner.showTheirs"), pages::showTheirChange),
                 mergeButton(),
                 small(texts.get("banner.keepMine"), model::keepMine),
-                small(
-                        texts.get(way.isPresent() ? "banner.takeOther" : "banner.takeTheirs"),
-                        model::takeTheirs));
+                small(texts.get(way.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
     }
 
     private String ownSentence(EditState.Editing editing, KeyNode now, String way) {
@@ -197,15 +191,12 @@ final class EditorBanner {
         String value = node.value().orElse("");
         String line = cut(value, LOOKED_AT).strip().replaceAll("\\s+", " ");
         String brief = cut(line, BRIEF);
-        return brief.length() == line.length() && value.length() <= LOOKED_AT
-                ? brief
-                : brief + "\u2026";
+        return brief.length() == line.length() && value.length() <= LOOKED_AT ? brief : brief + "\u2026";
     }
 
     private static String cut(String text, int most) {
         int end = Math.min(text.length(), most);
-        boolean isHalf =
-                end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
+        boolean isHalf = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
         return text.substring(0, isHalf ? end - 1 : end);
     }
 
@@ -213,29 +204,29 @@ final class EditorBanner {
         switch (note) {
             case Note.None _, Note.Warned _ -> banner.hide();
             case Note.Conflict _ ->
-                    banner.say(
-                            Banner.Tone.DANGER,
-                            texts.get("banner.conflict.unread.title"),
-                            texts.get("banner.conflict.sentence"),
-                            small(texts.get("retry"), model::reload));
+                banner.say(
+                        Banner.Tone.DANGER,
+                        texts.get("banner.conflict.unread.title"),
+                        texts.get("banner.conflict.sentence"),
+                        small(texts.get("retry"), model::reload));
             case Note.Renewed _ ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.renewed.title"),
-                            texts.get("banner.renewed.sentence"),
-                            small(texts.get("editor.save"), model::save, Styles.ACCENT));
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.renewed.title"),
+                        texts.get("banner.renewed.sentence"),
+                        small(texts.get("editor.save"), model::save, Styles.ACCENT));
             case Note.Failed failed ->
-                    banner.say(
-                            Banner.Tone.DANGER,
-                            texts.get("banner.failed.title"),
-                            sentences.apply(failed.problem()),
-                            small(texts.get("retry"), model::save));
+                banner.say(
+                        Banner.Tone.DANGER,
+                        texts.get("banner.failed.title"),
+                        sentences.apply(failed.problem()),
+                        small(texts.get("retry"), model::save));
             case Note.Unknown _ ->
-                    banner.say(
-                            Banner.Tone.WARNING,
-                            texts.get("banner.unknown.title"),
-                            texts.get("banner.unknown.sentence"),
-                            small(texts.get("banner.readAgain"), model::reload));
+                banner.say(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.unknown.title"),
+                        texts.get("banner.unknown.sentence"),
+                        small(texts.get("banner.readAgain"), model::reload));
         }
     }
 

@@ -44,7 +44,6 @@ final class EditorFooter extends HBox {
         size.setText(texts.get("editor.size", Texts.number(now.byteCount()), now.lineCount()));
         Optional<ValueWarning.LostBytes> warning = ValueWarning.LostBytes.of(value);
         Nodes.show(replaced, warning.isPresent());
-        warning.ifPresent(
-                found -> replaced.setText(texts.get("editor.replaced", found.replacementCount())));
+        warning.ifPresent(found -> replaced.setText(texts.get("editor.replaced", found.replacementCount())));
     }
 }

@@ -41,12 +41,7 @@ final class EditorHeader extends HBox {
      *
      * @param begin begins to edit
      */
-    EditorHeader(
-            EditorViewModel model,
-            EditorPages pages,
-            EditorActions actions,
-            Texts texts,
-            Runnable begin) {
+    EditorHeader(EditorViewModel model, EditorPages pages, EditorActions actions, Texts texts, Runnable begin) {
         this.model = model;
         this.actions = actions;
         this.texts = texts;
@@ -57,9 +52,7 @@ final class EditorHeader extends HBox {
         edit = Nodes.button(Icon.EDIT, texts.get("editor.edit"), begin, Styles.ACCENT);
         save = Nodes.button(Icon.SAVE, texts.get("editor.save"), model::save, Styles.ACCENT);
         revert = Nodes.button(Icon.REVERT, texts.get("editor.revert"), model::revert);
-        delete =
-                Nodes.iconButton(
-                        Icon.DELETE, texts.get("editor.delete"), this::delete, Styles.DANGER);
+        delete = Nodes.iconButton(Icon.DELETE, texts.get("editor.delete"), this::delete, Styles.DANGER);
         compare.setText(texts.get("editor.compare"));
         compare.setGraphic(new IconView(Icon.HISTORY));
         compare.setMnemonicParsing(false);
@@ -117,8 +110,7 @@ final class EditorHeader extends HBox {
         Nodes.show(compare, (isEditing || isBusy) && !isMerging);
         save.setDisable(!(state instanceof EditState.Editing editing && canSave(editing)));
         revert.setDisable(!isEditing);
-        compare.setDisable(
-                !(state instanceof EditState.Editing editing && editing.isChanged()) && !isBusy);
+        compare.setDisable(!(state instanceof EditState.Editing editing && editing.isChanged()) && !isBusy);
         compare.setSelected(page instanceof EditorPages.Page.DraftChange);
         save.setText(texts.get(isBusy ? "editor.saving" : "editor.save"));
     }

@@ -84,28 +84,19 @@ final class EditorPages implements AutoCloseable {
         }
     }
 
-    private Page.Merging merging(
-            String base, String mine, KeyNode theirs, Optional<MergeProgress> left) {
-        return new Page.Merging(
-                new MergeViewModel(base, mine, value(theirs), left, background), theirs);
+    private Page.Merging merging(String base, String mine, KeyNode theirs, Optional<MergeProgress> left) {
+        return new Page.Merging(new MergeViewModel(base, mine, value(theirs), left, background), theirs);
     }
 
     /** What is put together is kept with the draft as it goes on, until it is used or given up. */
     private void keep(String key) {
         if (pages.get(key) instanceof Page.Merging merging && !merging.theirs().isDirectory()) {
-            merging.merge()
-                    .stateProperty()
-                    .subscribe(state -> {
-                        if (state instanceof MergeViewModel.State.Ready
-                                && merging.equals(pages.get(key))) {
-                            model.keepMerge(
-                                    key,
-                                    merging.merge()
-                                            .progress()
-                                            .map(now ->
-                                                    new UnfinishedMerge(merging.theirs(), now)));
-                        }
-                    });
+            merging.merge().stateProperty().subscribe(state -> {
+                if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
+                    model.keepMerge(
+                            key, merging.merge().progress().map(now -> new UnfinishedMerge(merging.theirs(), now)));
+                }
+            });
         }
     }
 
@@ -115,18 +106,16 @@ final class EditorPages implements AutoCloseable {
             return;
         }
         model.merge(key)
-                .ifPresent(kept ->
-                        state.shown()
-                                .ifPresent(base -> {
-                                    pages.put(
-                                            key,
-                                            merging(
-                                                    value(base),
-                                                    state.typed().orElse(""),
-                                                    kept.theirs(),
-                                                    Optional.of(kept.progress())));
-                                    keep(key);
-                                }));
+                .ifPresent(kept -> state.shown().ifPresent(base -> {
+                    pages.put(
+                            key,
+                            merging(
+                                    value(base),
+                                    state.typed().orElse(""),
+                                    kept.theirs(),
+                                    Optional.of(kept.progress())));
+                    keep(key);
+                }));
     }
 
     /** Goes on with what came of the merge that is shown. */
@@ -185,8 +174,7 @@ final class EditorPages implements AutoCloseable {
             case Page.Value _ -> true;
             case Page.DraftChange _ -> state.typed().isPresent();
             case Page.TheirChange _ ->
-                    state instanceof EditState.Editing editing
-                            && editing.theirs() instanceof Theirs.Changed;
+                state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed;
             case Page.Merging _ -> state.typed().isPresent();
         };
     }
@@ -194,15 +182,12 @@ final class EditorPages implements AutoCloseable {
     /** A page of a draft that was saved or given up means nothing any more. */
     private void forget(Set<String> drafts) {
         Optional<String> shown = key();
-        pages.entrySet()
-                .removeIf(entry -> {
-                    boolean isOver =
-                            !drafts.contains(entry.getKey())
-                                    && !shown.equals(Optional.of(entry.getKey()));
-                    if (isOver) {
-                        end(entry.getValue());
-                    }
-                    return isOver;
-                });
+        pages.entrySet().removeIf(entry -> {
+            boolean isOver = !drafts.contains(entry.getKey()) && !shown.equals(Optional.of(entry.getKey()));
+            if (isOver) {
+                end(entry.getValue());
+            }
+            return isOver;
+        });
     }
 }

@@ -122,8 +122,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     /** Shows what the draft changes, or the value again. */
     public void toggleComparison() {
-        if (model.stateProperty().get() instanceof EditState.Editing editing
-                && editing.isChanged()) {
+        if (model.stateProperty().get() instanceof EditState.Editing editing && editing.isChanged()) {
             pages.toggleDraftChange();
             focus();
         }
@@ -197,8 +196,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private Node comparedWithTheirs(EditState state, KeyNode base, String text) {
-        if (state instanceof EditState.Editing editing
-                && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
+        if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
                             own.way(theirs.key(), theirs.modifiedIndex()).isPresent()
@@ -221,12 +219,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         if (!actions.keepsHistory()) {
             return new Node[0];
         }
-        Button button =
-                Nodes.button(
-                        Icon.HISTORY,
-                        texts.get("editor.gone.bringBack"),
-                        () -> actions.bringBack(key),
-                        Styles.ACCENT);
+        Button button = Nodes.button(
+                Icon.HISTORY, texts.get("editor.gone.bringBack"), () -> actions.bringBack(key), Styles.ACCENT);
         button.setId("bring-back");
         return new Node[] {button};
     }
@@ -235,27 +229,19 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         Nodes.show(footer, false);
         switch (state) {
             case EditState.Gone gone ->
-                    empty.say(
-                            Icon.DELETE,
-                            texts.get("editor.gone.title." + gone.how()),
-                            texts.get("editor.gone." + gone.how(), gone.key()),
-                            waysBack(gone.key()));
+                empty.say(
+                        Icon.DELETE,
+                        texts.get("editor.gone.title." + gone.how()),
+                        texts.get("editor.gone." + gone.how(), gone.key()),
+                        waysBack(gone.key()));
             case EditState.Unreadable unreadable ->
-                    empty.say(
-                            Icon.WARNING,
-                            texts.get("editor.unreadable.title"),
-                            sentences.apply(unreadable.problem()),
-                            Nodes.button(
-                                    Icon.REFRESH,
-                                    texts.get("retry"),
-                                    model::reload,
-                                    Styles.ACCENT));
+                empty.say(
+                        Icon.WARNING,
+                        texts.get("editor.unreadable.title"),
+                        sentences.apply(unreadable.problem()),
+                        Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
             case EditState.Loading _ -> empty.say(Icon.STARTING, texts.get("editor.loading"), "");
-            default ->
-                    empty.say(
-                            Icon.KEY,
-                            texts.get("editor.nothing.title"),
-                            texts.get("editor.nothing.sentence"));
+            default -> empty.say(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
         }
         setCenter(empty);
     }

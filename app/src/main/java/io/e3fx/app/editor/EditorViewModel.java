@@ -37,17 +37,14 @@ public final class EditorViewModel {
     private final Background background;
     private final InstantSource clock;
     private final Function<String, Optional<KeyNode>> knownDirectory;
-    private final ReadOnlyObjectWrapper<EditState> state =
-            new ReadOnlyObjectWrapper<>(EditState.initial());
+    private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
     private final Map<String, EditState> aside = new HashMap<>();
 
     /** Of keys with a draft alone. */
     private final Map<String, UnfinishedMerge> merges = new HashMap<>();
 
-    private final ReadOnlyObjectWrapper<Map<String, Draft>> drafts =
-            new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyObjectWrapper<Set<String>> draftKeys =
-            new ReadOnlyObjectWrapper<>(Set.of());
+    private final ReadOnlyObjectWrapper<Map<String, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<Set<String>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
     private Set<String> open = Set.of();
     private boolean isHeld;
     private Predicate<String> elsewhere = _ -> false;
@@ -93,12 +90,8 @@ public final class EditorViewModel {
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
             String key = draft.key();
-            EditState restored =
-                    new EditState.Editing(
-                            draft.base(),
-                            draft.text(),
-                            new EditState.Theirs.Same(),
-                            new EditState.Note.None());
+            EditState restored = new EditState.Editing(
+                    draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
             if (isShown(key)) {
                 if (state.get().typed().isEmpty()) {
                     draft.merge().ifPresent(merge -> merges.put(key, merge));
@@ -137,12 +130,7 @@ public final class EditorViewModel {
     private void note(Map<String, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
-                        state.shown()
-                                .map(base ->
-                                        new Draft(
-                                                base,
-                                                text,
-                                                Optional.ofNullable(merges.get(base.key())))))
+                        state.shown().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
                 .ifPresent(draft -> noted.put(draft.key(), draft));
     }
 
@@ -185,7 +173,8 @@ public final class EditorViewModel {
     /** Tells which keys are open: what was read of them is shown at once when they are chosen again. */
     public void keepOpen(Collection<String> paths) {
         open = Set.copyOf(paths);
-        aside.entrySet().removeIf(entry -> asideOf(entry.getKey(), entry.getValue()).isEmpty());
+        aside.entrySet()
+                .removeIf(entry -> asideOf(entry.getKey(), entry.getValue()).isEmpty());
     }
 
     /** What is kept of a state while another key is shown: a draft always, a value while its key is open. */
@@ -197,8 +186,7 @@ public final class EditorViewModel {
     }
 
     private static boolean isDraft(EditState state) {
-        return state.typed().isPresent()
-                && !(state instanceof EditState.Editing editing && !editing.isChanged());
+        return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
     }
 
     /** Reads the key again. */
@@ -221,9 +209,7 @@ public final class EditorViewModel {
     public void type(String draft) {
         boolean isBegun = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
-                isElsewhere() && !isBegun
-                        ? new Input.Hold(EditState.Remark.DRAFT_ELSEWHERE)
-                        : new Input.Typed(draft));
+                isElsewhere() && !isBegun ? new Input.Hold(EditState.Remark.DRAFT_ELSEWHERE) : new Input.Typed(draft));
     }
 
     private boolean isElsewhere() {
@@ -283,13 +269,10 @@ public final class EditorViewModel {
         String key = base.key();
         String draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
-            background.run(
-                    () -> access.restore(key, draft, base.lease()), result -> saved(key, result));
+            background.run(() -> access.restore(key, draft, base.lease()), result -> saved(key, result));
         } else {
             Ttl ttl = remaining(base);
-            background.run(
-                    () -> access.save(key, draft, ttl, base.modifiedIndex()),
-                    result -> saved(key, result));
+            background.run(() -> access.save(key, draft, ttl, base.modifiedIndex()), result -> saved(key, result));
         }
     }
 
@@ -329,20 +312,19 @@ public final class EditorViewModel {
         }
         background.run(
                 () -> access.read(key),
-                result ->
-                        handle(
-                                key,
-                                switch (result) {
-                                    case ReadResult.Found found -> new Input.Read(found.node());
-                                    case ReadResult.Missing _ -> new Input.NotThere(key);
-                                    case ReadResult.Failed failed ->
-                                            new Input.NotRead(key, failed.problem());
-                                }));
+                result -> handle(
+                        key,
+                        switch (result) {
+                            case ReadResult.Found found -> new Input.Read(found.node());
+                            case ReadResult.Missing _ -> new Input.NotThere(key);
+                            case ReadResult.Failed failed -> new Input.NotRead(key, failed.problem());
+                        }));
     }
 
     private void saved(String key, WriteResult result) {
         switch (result) {
-            case WriteResult.Done done -> handle(key, new Input.Saved(done.event().node()));
+            case WriteResult.Done done ->
+                handle(key, new Input.Saved(done.event().node()));
             case WriteResult.Conflict _ -> {
                 handle(key, new Input.Refused());
                 read(key);
@@ -357,12 +339,10 @@ public final class EditorViewModel {
 
     /** An edit of the value leaves the TTL or the lease as it is. */
     private Ttl remaining(KeyNode base) {
-        return new Ttl.Unchanged(
-                base.expiration()
-                        .map(expiration -> Duration.between(clock.instant(), expiration))
-                        .flatMap(left ->
-                                Ttl.of(left.compareTo(SHORTEST_TTL) < 0 ? SHORTEST_TTL : left)
-                                        .time()));
+        return new Ttl.Unchanged(base.expiration()
+                .map(expiration -> Duration.between(clock.instant(), expiration))
+                .flatMap(left -> Ttl.of(left.compareTo(SHORTEST_TTL) < 0 ? SHORTEST_TTL : left)
+                        .time()));
     }
 
     /** Lets it happen to the key, shown or laid aside; to any other key it means nothing. */

@@ -74,13 +74,11 @@ final class LeaseRow extends PropertyLine {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
             String asked = key.get();
             next = Instant.MAX;
-            reading.run(
-                    () -> leases.ofKey(asked),
-                    answer -> {
-                        next = clock.instant().plus(answer.map(this::interval).orElse(INTERVAL));
-                        found(answer);
-                        answer.ifPresent(read);
-                    });
+            reading.run(() -> leases.ofKey(asked), answer -> {
+                next = clock.instant().plus(answer.map(this::interval).orElse(INTERVAL));
+                found(answer);
+                answer.ifPresent(read);
+            });
         }
     }
 

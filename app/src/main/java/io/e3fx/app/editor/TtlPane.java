@@ -153,9 +153,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     /** Shows the time of this key or directory. */
     void show(KeyNode node) {
-        boolean isOther = shown.filter(before -> before.key().equals(node.key())).isEmpty();
-        boolean isNewTime =
-                isOther || !shown.flatMap(KeyNode::expiration).equals(node.expiration());
+        boolean isOther =
+                shown.filter(before -> before.key().equals(node.key())).isEmpty();
+        boolean isNewTime = isOther || !shown.flatMap(KeyNode::expiration).equals(node.expiration());
         shown = Optional.of(node);
         model.show(node);
         if (isOther) {
@@ -167,10 +167,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
         Nodes.show(steps, isTimed);
         Nodes.show(remove, node.expires());
         if (isNewTime) {
-            wholeTime =
-                    node.expiration()
-                            .map(time -> Duration.between(clock.instant(), time))
-                            .orElse(Duration.ZERO);
+            wholeTime = node.expiration()
+                    .map(time -> Duration.between(clock.instant(), time))
+                    .orElse(Duration.ZERO);
             showEnd(node.expiration());
         }
         leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires).map(KeyNode::key)));
@@ -179,13 +178,10 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private void showEnd(Optional<Instant> newEnd) {
         end = newEnd;
-        end.map(time -> time.atZone(ZoneId.systemDefault()))
-                .ifPresent(time -> {
-                    boolean isToday =
-                            time.toLocalDate()
-                                    .equals(LocalDate.ofInstant(clock.instant(), time.getZone()));
-                    expires.setText((isToday ? TODAY : LATER).format(time));
-                });
+        end.map(time -> time.atZone(ZoneId.systemDefault())).ifPresent(time -> {
+            boolean isToday = time.toLocalDate().equals(LocalDate.ofInstant(clock.instant(), time.getZone()));
+            expires.setText((isToday ? TODAY : LATER).format(time));
+        });
     }
 
     private void renewed(Lease lease) {
@@ -200,21 +196,10 @@ public final class TtlPane extends VBox implements AutoCloseable {
         }
         leaseRow.ifPresent(LeaseRow::tick);
         Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time));
-        timeLeft.setText(
-                left.map(time ->
-                                time.isNegative()
-                                        ? texts.get("details.expired")
-                                        : Durations.text(time))
-                        .orElse(
-                                texts.get(
-                                        shown.get().expires()
-                                                ? "details.unknownTtl"
-                                                : "details.permanent")));
-        left.ifPresent(time ->
-                timeBar.setProgress(
-                        wholeTime.toMillis() <= 0
-                                ? 0
-                                : Math.max(0, (double) time.toMillis() / wholeTime.toMillis())));
+        timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
+                .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
+        left.ifPresent(time -> timeBar.setProgress(
+                wholeTime.toMillis() <= 0 ? 0 : Math.max(0, (double) time.toMillis() / wholeTime.toMillis())));
     }
 
     private void setTyped() {
@@ -224,8 +209,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             return;
         }
         TtlText.parse(typed.getText())
-                .ifPresentOrElse(
-                        time -> model.set(time, notice()), () -> say(texts.get("ttl.wrong")));
+                .ifPresentOrElse(time -> model.set(time, notice()), () -> say(texts.get("ttl.wrong")));
     }
 
     private Notice notice() {
@@ -250,8 +234,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             case WriteResult.Done _ -> "";
             case WriteResult.Conflict _ -> texts.get("ttl.conflict");
             case WriteResult.NotDone(Problem why) -> sentences.apply(why);
-            case WriteResult.Unknown(String details) ->
-                    sentences.apply(new Problem.Unknown(details));
+            case WriteResult.Unknown(String details) -> sentences.apply(new Problem.Unknown(details));
         };
     }
 

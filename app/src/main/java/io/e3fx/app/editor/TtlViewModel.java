@@ -44,8 +44,7 @@ public final class TtlViewModel {
     private final InstantSource clock;
     private final Runnable readAgain;
     private final BiConsumer<String, Runnable> confirmDetach;
-    private final ReadOnlyObjectWrapper<Outcome> outcome =
-            new ReadOnlyObjectWrapper<>(new Outcome.Fine());
+    private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Fine());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
 
@@ -75,7 +74,8 @@ public final class TtlViewModel {
 
     /** What it is about from now on. */
     void show(KeyNode node) {
-        boolean isOther = shown.filter(before -> before.key().equals(node.key())).isEmpty();
+        boolean isOther =
+                shown.filter(before -> before.key().equals(node.key())).isEmpty();
         if (!shown.equals(Optional.of(node))) {
             expiration = node.expiration();
         }
@@ -97,8 +97,7 @@ public final class TtlViewModel {
 
     /** Puts it on a lease that is there. */
     public void putOn(long lease) {
-        shown.filter(node -> node.lease() != lease)
-                .ifPresent(node -> send(TtlRequests.putOn(lease, node)));
+        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.putOn(lease, node)));
     }
 
     /** Gives it this much more than is left; does nothing to a permanent key. */
@@ -140,14 +139,12 @@ public final class TtlViewModel {
             return;
         }
         outcome.set(new Outcome.Waiting());
-        background.run(
-                () -> access.write(write),
-                result -> {
-                    boolean isDone = result instanceof WriteResult.Done;
-                    outcome.set(isDone ? new Outcome.Fine() : new Outcome.Wrong(result));
-                    if (!isDone) {
-                        readAgain.run();
-                    }
-                });
+        background.run(() -> access.write(write), result -> {
+            boolean isDone = result instanceof WriteResult.Done;
+            outcome.set(isDone ? new Outcome.Fine() : new Outcome.Wrong(result));
+            if (!isDone) {
+                readAgain.run();
+            }
+        });
     }
 }

@@ -23,7 +23,8 @@ final class EventRing {
 
     private record Id(long modifiedIndex, String key) {
         static Id of(Event event) {
-            return new Id(event.node().modifiedIndex(), KeyNames.text(event.node().key()));
+            return new Id(
+                    event.node().modifiedIndex(), KeyNames.text(event.node().key()));
         }
     }
 
@@ -87,18 +88,16 @@ final class EventRing {
      */
     static boolean isOf(Watch place, Event event) {
         String key = event.node().key();
-        boolean isInPlace =
-                place.scope() == Watch.Scope.KEY
-                        ? KeyNames.text(key).equals(KeyNames.text(place.key()))
-                        : KeyPaths.isAtOrBelow(key, place.key());
+        boolean isInPlace = place.scope() == Watch.Scope.KEY
+                ? KeyNames.text(key).equals(KeyNames.text(place.key()))
+                : KeyPaths.isAtOrBelow(key, place.key());
         return isInPlace
-                || (event.node().isDirectory()
-                        && event.action().isRemoval()
-                        && KeyPaths.isAtOrBelow(place.key(), key));
+                || (event.node().isDirectory() && event.action().isRemoval() && KeyPaths.isAtOrBelow(place.key(), key));
     }
 
     private static long characters(SeenEvent seen) {
-        return characters(Optional.of(seen.event().node())) + characters(seen.event().prevNode());
+        return characters(Optional.of(seen.event().node()))
+                + characters(seen.event().prevNode());
     }
 
     private static long characters(Optional<KeyNode> node) {

@@ -31,8 +31,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
 
     /** Tells a person when somebody else changes what is chosen, or does so no more. */
-    public static final AppCommand WATCH =
-            new AppCommand("watch", Icon.BELL, AppCommand.Place.PAST);
+    public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.PAST);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, WATCH);
@@ -57,37 +56,24 @@ public final class EventsTool implements EventsView.Actions, Tool {
         this.page = page;
         cluster = page.cluster();
         PageContext context = page.context();
-        model =
-                new EventsViewModel(
-                        cluster.keys().top(),
-                        cluster.session().past(),
-                        context.background(),
-                        context.clock());
+        model = new EventsViewModel(
+                cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
         // With the next pulse: the tree and the list of a storm of changes are not one long stall.
-        cluster.onFeeds(
-                updates -> context.background().mailbox().post(() -> model.accept(updates)));
-        view =
-                new EventsView(
-                        model,
-                        context.texts(),
-                        context.sentences(),
-                        this,
-                        new ComparisonView(context.background(), context.texts()));
-        watched =
-                new WatchedKeysViewModel(
-                        marked,
-                        this::isOfWindow,
-                        WatchedKeysViewModel.PAUSE,
-                        context.background(),
-                        context.clock());
+        cluster.onFeeds(updates -> context.background().mailbox().post(() -> model.accept(updates)));
+        view = new EventsView(
+                model,
+                context.texts(),
+                context.sentences(),
+                this,
+                new ComparisonView(context.background(), context.texts()));
+        watched = new WatchedKeysViewModel(
+                marked, this::isOfWindow, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onFeeds(watched::accept);
         // The answer to a write may come after the event that it made.
-        subscriptions.add(
-                changes.journalProperty()
-                        .subscribe(_ -> {
-                            view.refresh();
-                            watched.tell();
-                        }));
+        subscriptions.add(changes.journalProperty().subscribe(_ -> {
+            view.refresh();
+            watched.tell();
+        }));
         subscriptions.add(watched.unseenProperty().subscribe(this::tell));
         subscriptions.add(marked.pathsProperty().subscribe(_ -> view.refresh()));
     }
@@ -96,13 +82,11 @@ public final class EventsTool implements EventsView.Actions, Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         panes.add(ID, page.text("events.title"), Icon.LIVE, view);
         openPane = () -> panes.open(ID);
-        commands.on(
-                        OPEN,
-                        () -> {
-                            followChosen();
-                            openPane.run();
-                            view.focus();
-                        })
+        commands.on(OPEN, () -> {
+                    followChosen();
+                    openPane.run();
+                    view.focus();
+                })
                 .on(WATCH, () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
     }
 
@@ -112,20 +96,16 @@ public final class EventsTool implements EventsView.Actions, Tool {
                         cluster,
                         unseen.stream()
                                 .findFirst()
-                                .map(newest ->
-                                        new Notice(
-                                                sentence(newest, unseen.size()),
-                                                () -> open(newest.event()),
-                                                watched::forget)));
+                                .map(newest -> new Notice(
+                                        sentence(newest, unseen.size()), () -> open(newest.event()), watched::forget)));
     }
 
     private String sentence(SeenEvent newest, int count) {
         String key = KeyNames.text(newest.event().node().key());
         String value = TreeEntry.of(newest.event().node()).glance();
-        String one =
-                newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
-                        ? page.text("watched.value", key, value)
-                        : page.text("watched." + newest.kind(), key);
+        String one = newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
+                ? page.text("watched.value", key, value)
+                : page.text("watched." + newest.kind(), key);
         String all = count == 1 ? one : page.text("watched.more", one, count - 1);
         return page.host().clusters().size() > 1
                 ? page.text("watched.of", page.host().title(cluster), all)
@@ -163,11 +143,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
         if (cluster.session().access().api() == ApiVersion.V2 && KeyPaths.isInHidden(path)) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
-            page.host()
-                    .toast(
-                            page.text(
-                                    isWatched(path) ? "watched.set" : "watched.removed",
-                                    KeyNames.text(path)));
+            page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", KeyNames.text(path)));
         } else {
             page.host().warn(page.text("watched.most", MarkedKeys.MOST));
         }
@@ -177,8 +153,9 @@ public final class EventsTool implements EventsView.Actions, Tool {
     private boolean isOfWindow(Event event) {
         return isOwn(event)
                 || page.host().clusters().stream()
-                        .filter(other ->
-                                other.session().clusterId().equals(cluster.session().clusterId()))
+                        .filter(other -> other.session()
+                                .clusterId()
+                                .equals(cluster.session().clusterId()))
                         .anyMatch(other ->
                                 other.isOwn(event.node().key(), event.node().modifiedIndex()));
     }

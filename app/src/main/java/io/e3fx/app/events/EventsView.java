@@ -82,11 +82,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
      * @param comparison shows what an event made of a value; closed with this
      */
     public EventsView(
-            EventsViewModel model,
-            Texts texts,
-            ProblemTexts sentences,
-            Actions actions,
-            ComparisonView comparison) {
+            EventsViewModel model, Texts texts, ProblemTexts sentences, Actions actions, ComparisonView comparison) {
         this.texts = texts;
         this.sentences = sentences;
         this.actions = actions;
@@ -105,8 +101,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         subscriptions.add(
                 sceneProperty().subscribe(scene -> model.watchedProperty().set(scene != null)));
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(
-                table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
     }
 
     /** Puts the focus on the list. */
@@ -145,9 +140,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         pause.setMinWidth(ToggleButton.USE_PREF_SIZE);
         pause.getStyleClass().add(Styles.SMALL);
         pause.selectedProperty().bindBidirectional(model.pausedProperty());
-        var chosen =
-                Nodes.button(
-                        Icon.KEY, texts.get("events.chosen"), actions::followChosen, Styles.SMALL);
+        var chosen = Nodes.button(Icon.KEY, texts.get("events.chosen"), actions::followChosen, Styles.SMALL);
         chosen.setId("events-chosen");
         chosen.setMinWidth(ToggleButton.USE_PREF_SIZE);
         watch.setText(texts.get("events.watch"));
@@ -168,67 +161,47 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         table.setAccessibleText(texts.get("events.accessible"));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.getColumns()
-                .add(
-                        column(
-                                "time",
-                                90,
-                                seen ->
-                                        seen.seenAt()
-                                                .map(TIME::format)
-                                                .orElseGet(() -> texts.get("events.earlier"))));
+                .add(column(
+                        "time",
+                        90,
+                        seen -> seen.seenAt().map(TIME::format).orElseGet(() -> texts.get("events.earlier"))));
         table.getColumns()
-                .add(
-                        column(
-                                "index",
-                                85,
-                                seen -> Texts.number(seen.event().node().modifiedIndex())));
-        TableColumn<SeenEvent, String> kind =
-                column("kind", 115, seen -> texts.get("events." + seen.kind()));
+                .add(column(
+                        "index", 85, seen -> Texts.number(seen.event().node().modifiedIndex())));
+        TableColumn<SeenEvent, String> kind = column("kind", 115, seen -> texts.get("events." + seen.kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
         table.getColumns()
-                .add(column("key", 250, seen -> KeyNames.text(seen.event().node().key())));
+                .add(column(
+                        "key", 250, seen -> KeyNames.text(seen.event().node().key())));
+        table.getColumns().add(column("own", 110, seen -> actions.isOwn(seen.event()) ? texts.get("events.own") : ""));
         table.getColumns()
-                .add(
-                        column(
-                                "own",
-                                110,
-                                seen ->
-                                        actions.isOwn(seen.event())
-                                                ? texts.get("events.own")
-                                                : ""));
-        table.getColumns()
-                .add(column("value", 220, seen -> TreeEntry.of(seen.event().node()).glance()));
+                .add(column(
+                        "value", 220, seen -> TreeEntry.of(seen.event().node()).glance()));
         EmptyState empty = new EmptyState();
         empty.say(Icon.LIVE, texts.get("events.none.title"), texts.get("events.none.sentence"));
         table.setPlaceholder(empty);
         table.setRowFactory(_ -> row());
-        table.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ENTER) {
-                        chosen().ifPresent(this::open);
-                        press.consume();
-                    }
-                });
+        table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER) {
+                chosen().ifPresent(this::open);
+                press.consume();
+            }
+        });
     }
 
     private TableRow<SeenEvent> row() {
         TableRow<SeenEvent> row = new TableRow<>();
-        row.addEventHandler(
-                MouseEvent.MOUSE_CLICKED,
-                _ -> {
-                    if (!row.isEmpty()) {
-                        open(row.getItem());
-                    }
-                });
+        row.addEventHandler(MouseEvent.MOUSE_CLICKED, _ -> {
+            if (!row.isEmpty()) {
+                open(row.getItem());
+            }
+        });
         return row;
     }
 
-    private TableColumn<SeenEvent, String> column(
-            String name, double width, Function<SeenEvent, String> text) {
-        TableColumn<SeenEvent, String> column =
-                new TableColumn<>(texts.get("events.column." + name));
+    private TableColumn<SeenEvent, String> column(String name, double width, Function<SeenEvent, String> text) {
+        TableColumn<SeenEvent, String> column = new TableColumn<>(texts.get("events.column." + name));
         column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
         column.setMinWidth(Math.min(width, LEAST_WIDTH));
         column.setPrefWidth(width);
@@ -250,12 +223,8 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         followed = state.place().key();
         watch.setSelected(actions.isWatched(followed));
         String path = KeyNames.text(followed);
-        place.setText(
-                texts.get(
-                        state.place().scope() == Watch.Scope.KEY
-                                ? "events.place.key"
-                                : "events.place.directory",
-                        path));
+        place.setText(texts.get(
+                state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
         past.setText(state.isCut() ? texts.get("events.cut", EventRing.MOST) : text(state.past()));
         Optional<SeenEvent> before = chosen();
         table.getItems().setAll(state.events());
@@ -264,13 +233,10 @@ public final class EventsView extends BorderPane implements AutoCloseable {
 
     private String text(EventsViewModel.Past known) {
         return switch (known) {
-            case EventsViewModel.Past.Untold(var since) ->
-                    texts.get("events.since", TIME.format(since));
+            case EventsViewModel.Past.Untold(var since) -> texts.get("events.since", TIME.format(since));
             case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
             case EventsViewModel.Past.Read(var compacted) ->
-                    compacted.isPresent()
-                            ? texts.get("past.since", Texts.number(compacted.getAsLong()))
-                            : "";
+                compacted.isPresent() ? texts.get("past.since", Texts.number(compacted.getAsLong())) : "";
             case EventsViewModel.Past.Failed(var problem) -> sentences.apply(problem);
         };
     }
@@ -309,8 +275,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
 
         private static Icon icon(SeenEvent seen) {
             return switch (seen.kind()) {
-                case CREATED ->
-                        seen.event().node().isDirectory() ? Icon.ADD_DIRECTORY : Icon.ADD_KEY;
+                case CREATED -> seen.event().node().isDirectory() ? Icon.ADD_DIRECTORY : Icon.ADD_KEY;
                 case CHANGED -> Icon.EDIT;
                 case DELETED -> Icon.DELETE;
                 case EXPIRED -> Icon.CLOCK;

@@ -70,8 +70,7 @@ public final class EventsViewModel {
      * @param top the directory that the feed tells of
      * @param history absent where the API tells none
      */
-    public EventsViewModel(
-            String top, Optional<PastKeys> history, Background background, InstantSource clock) {
+    public EventsViewModel(String top, Optional<PastKeys> history, Background background, InstantSource clock) {
         this.history = history;
         this.clock = clock;
         reading = new Latest(background);
@@ -124,7 +123,8 @@ public final class EventsViewModel {
                     isPastWanted = true;
                     isOther = true;
                 }
-                case WatchUpdate.Live _ when past instanceof Past.Failed -> {
+                case WatchUpdate.Live _
+                when past instanceof Past.Failed -> {
                     isPastWanted = true;
                     isOther = true;
                 }
@@ -171,14 +171,13 @@ public final class EventsViewModel {
     }
 
     private void take(PastKeys.Result result) {
-        past =
-                switch (result) {
-                    case PastKeys.Result.Found found -> {
-                        listed.addPast(found.changes());
-                        yield new Past.Read(found.compactedIndex());
-                    }
-                    case PastKeys.Result.Failed(Problem problem) -> new Past.Failed(problem);
-                };
+        past = switch (result) {
+            case PastKeys.Result.Found found -> {
+                listed.addPast(found.changes());
+                yield new Past.Read(found.compactedIndex());
+            }
+            case PastKeys.Result.Failed(Problem problem) -> new Past.Failed(problem);
+        };
         show();
     }
 

@@ -23,8 +23,7 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
     public Kind kind() {
         return switch (event.action()) {
             case CREATE -> Kind.CREATED;
-            case GET, SET, UPDATE, COMPARE_AND_SWAP ->
-                    event.prevNode().isEmpty() ? Kind.CREATED : Kind.CHANGED;
+            case GET, SET, UPDATE, COMPARE_AND_SWAP -> event.prevNode().isEmpty() ? Kind.CREATED : Kind.CHANGED;
             case DELETE, COMPARE_AND_DELETE -> Kind.DELETED;
             case EXPIRE -> Kind.EXPIRED;
         };

@@ -26,8 +26,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private final Duration pause;
     private final Background background;
     private final InstantSource clock;
-    private final ReadOnlyObjectWrapper<List<SeenEvent>> unseen =
-            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<SeenEvent>> unseen = new ReadOnlyObjectWrapper<>(List.of());
     private EventRing events = newRing();
     private Subscription waiting = Subscription.EMPTY;
     private boolean isWaiting;
@@ -77,16 +76,15 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private void tellLater() {
         if (!isWaiting) {
             isWaiting = true;
-            waiting =
-                    background.runInterruptibly(
-                            () -> {
-                                Thread.sleep(pause);
-                                return pause;
-                            },
-                            _ -> {
-                                isWaiting = false;
-                                tell();
-                            });
+            waiting = background.runInterruptibly(
+                    () -> {
+                        Thread.sleep(pause);
+                        return pause;
+                    },
+                    _ -> {
+                        isWaiting = false;
+                        tell();
+                    });
         }
     }
 
@@ -100,14 +98,14 @@ final class WatchedKeysViewModel implements AutoCloseable {
     /** Looks again at whose changes they are, and tells those whose answer would have come by now. */
     void tell() {
         Instant last = clock.instant().minus(pause);
-        List<SeenEvent> others =
-                events.newestFirst().stream().filter(seen -> !isOwn.test(seen.event())).toList();
+        List<SeenEvent> others = events.newestFirst().stream()
+                .filter(seen -> !isOwn.test(seen.event()))
+                .toList();
         events = newRing();
         others.forEach(events::add);
-        unseen.set(
-                others.stream()
-                        .filter(seen -> seen.seenAt().filter(last::isBefore).isEmpty())
-                        .toList());
+        unseen.set(others.stream()
+                .filter(seen -> seen.seenAt().filter(last::isBefore).isEmpty())
+                .toList());
         if (unseen.get().size() < others.size()) {
             tellLater();
         }

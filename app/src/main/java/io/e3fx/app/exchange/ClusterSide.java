@@ -38,11 +38,10 @@ final class ClusterSide implements ComparisonSide {
         cluster.setId("compare-cluster");
         cluster.getItems().setAll(host.clusters());
         cluster.setConverter(titles());
-        cluster.setValue(
-                host.clusters().stream()
-                        .filter(other -> !other.equals(here))
-                        .findFirst()
-                        .orElse(here));
+        cluster.setValue(host.clusters().stream()
+                .filter(other -> !other.equals(here))
+                .findFirst()
+                .orElse(here));
         directory.setId("compare-directory");
         directory.setText(KeyNames.text(here.chosenDirectory()));
     }
@@ -61,29 +60,22 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Result>> reading(
-            DifferenceSurvey survey, String directoryHere, Scope scope) {
+    public Optional<Callable<Result>> reading(DifferenceSurvey survey, String directoryHere, Scope scope) {
         ShownCluster there = cluster.getValue();
-        Transfer.Route route =
-                new Transfer.Route(
-                        access(there).path(directory.getText()), access(here).path(directoryHere));
-        return Optional.of(() ->
-                survey.ofDirectory(
-                        there.access(),
-                        Transfer.Kind.ofCopy(there.session(), here.session()),
-                        route,
-                        scope,
-                        Thread.currentThread()::isInterrupted,
-                        _ -> {}));
+        Transfer.Route route = new Transfer.Route(
+                access(there).path(directory.getText()), access(here).path(directoryHere));
+        return Optional.of(() -> survey.ofDirectory(
+                there.access(),
+                Transfer.Kind.ofCopy(there.session(), here.session()),
+                route,
+                scope,
+                Thread.currentThread()::isInterrupted,
+                _ -> {}));
     }
 
     @Override
     public String subject(String directoryHere) {
-        return host.title(cluster.getValue())
-                + " "
-                + directory.getText().strip()
-                + " \u2192 "
-                + directoryHere;
+        return host.title(cluster.getValue()) + " " + directory.getText().strip() + " \u2192 " + directoryHere;
     }
 
     @Override

@@ -38,17 +38,16 @@ final class CsvFile {
     static String write(List<FileEntry> entries) {
         StringBuilder out = new StringBuilder(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {
-            boolean isPacked =
-                    ByteText.isBinary(entry.value()) || NO_CELL.matcher(entry.value()).find();
-            String value =
-                    isPacked
-                            ? Base64.getEncoder().encodeToString(ByteText.bytes(entry.value()))
-                            : entry.value();
+            boolean isPacked = ByteText.isBinary(entry.value())
+                    || NO_CELL.matcher(entry.value()).find();
+            String value = isPacked ? Base64.getEncoder().encodeToString(ByteText.bytes(entry.value())) : entry.value();
             out.append(cell(entry.name()))
                     .append(',')
                     .append(cell(value))
                     .append(',')
-                    .append(entry.ttl().map(ttl -> String.valueOf(ttl.toSeconds())).orElse(""))
+                    .append(entry.ttl()
+                            .map(ttl -> String.valueOf(ttl.toSeconds()))
+                            .orElse(""))
                     .append(',')
                     .append(isPacked ? BASE64 : "")
                     .append('\n');
@@ -69,7 +68,8 @@ final class CsvFile {
     static FileContents read(String text) throws UnfitFileException {
         List<Row> rows = rows(text, separator(text));
         for (int i = 0; i < rows.size(); i++) {
-            List<String> names = rows.get(i).cells().stream().map(CsvFile::column).toList();
+            List<String> names =
+                    rows.get(i).cells().stream().map(CsvFile::column).toList();
             if (areColumns(names)) {
                 return read(names, rows.subList(i + 1, rows.size()));
             }
@@ -106,22 +106,17 @@ final class CsvFile {
             }
             String name = text(row.cell(names.indexOf("key")));
             int count = row.cells().size();
-            boolean hasMore =
-                    count > names.size()
-                            && !row.cells().subList(names.size(), count).stream()
-                                    .allMatch(String::isBlank);
+            boolean hasMore = count > names.size()
+                    && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
             if (name.isEmpty() || hasMore || count <= names.indexOf("value")) {
                 throw new UnfitFileException(Fault.CELLS, row.line());
             }
             String cell = row.cell(names.indexOf("value"));
             String encoding = row.cell(names.indexOf("encoding")).strip();
-            entries.add(
-                    new FileEntry(
-                            name,
-                            encoding.equalsIgnoreCase(BASE64)
-                                    ? JsonFile.bytes(cell, name)
-                                    : text(cell),
-                            time(row, row.cell(names.indexOf("ttl")).strip())));
+            entries.add(new FileEntry(
+                    name,
+                    encoding.equalsIgnoreCase(BASE64) ? JsonFile.bytes(cell, name) : text(cell),
+                    time(row, row.cell(names.indexOf("ttl")).strip())));
         }
         return entries.contents();
     }

@@ -34,8 +34,7 @@ public record DifferenceRun(TransferPlan plan, List<KeyNode> removed) {
     /** The same as work for a task. */
     public Job job(KeyAccess keys, OperationLimits limits, InstantSource clock) {
         return monitor -> {
-            TaskReport made =
-                    new TransferRun(keys, plan, OnExisting.OVERWRITE, limits, clock).run(monitor);
+            TaskReport made = new TransferRun(keys, plan, OnExisting.OVERWRITE, limits, clock).run(monitor);
             return removed.isEmpty() || made.end() != TaskReport.End.COMPLETE
                     ? made
                     : both(made, new DeletionRun(keys, removed, limits).run(monitor));

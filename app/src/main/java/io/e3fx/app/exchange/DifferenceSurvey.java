@@ -57,8 +57,7 @@ public final class DifferenceSurvey {
     private final InstantSource clock;
 
     /** Looks at these keys, and writes none. */
-    public DifferenceSurvey(
-            KeyAccess keys, ClusterAccess access, OperationLimits limits, InstantSource clock) {
+    public DifferenceSurvey(KeyAccess keys, ClusterAccess access, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
         this.naming = KeyNaming.of(access);
         this.limits = limits;
@@ -81,8 +80,7 @@ public final class DifferenceSurvey {
         }
         String prefix = naming.prefix(directory);
         String top = naming.top(prefix);
-        boolean isWhole =
-                contents.naming() == FileContents.Naming.WHOLE && top.equals(KeyPaths.ROOT);
+        boolean isWhole = contents.naming() == FileContents.Naming.WHOLE && top.equals(KeyPaths.ROOT);
         KeyNaming.Wanted wanted = naming.wanted(contents, isWhole ? "" : prefix, top, now);
         return planned(
                 Transfer.Kind.TAKE_OVER,
@@ -101,10 +99,9 @@ public final class DifferenceSurvey {
             Scope scope,
             BooleanSupplier isCancelled,
             IntConsumer progress) {
-        return switch (new SubtreeReader(there, limits.planned())
-                .read(route.source(), isCancelled, progress)) {
+        return switch (new SubtreeReader(there, limits.planned()).read(route.source(), isCancelled, progress)) {
             case SubtreeReader.Result.Read(Subtree subtree) ->
-                    planned(kind, route, subtree, Losses.NONE, scope, isCancelled);
+                planned(kind, route, subtree, Losses.NONE, scope, isCancelled);
             case SubtreeReader.Result other -> unread(other, route.source());
         };
     }
@@ -120,9 +117,9 @@ public final class DifferenceSurvey {
         TransferSurvey survey = new TransferSurvey(keys, limits, clock);
         return switch (survey.planned(transfer, List.of(wanted), isCancelled, clock.instant())) {
             case TransferSurvey.Result.Planned(TransferPlan plan) ->
-                    scope == Scope.THERE
-                            ? new Result.Found(new Differences(plan, List.of(), losses))
-                            : withOnlyHere(plan, route.target(), losses, isCancelled);
+                scope == Scope.THERE
+                        ? new Result.Found(new Differences(plan, List.of(), losses))
+                        : withOnlyHere(plan, route.target(), losses, isCancelled);
             case TransferSurvey.Result.TooLarge(int nodes) -> new Result.TooLarge(nodes);
             case TransferSurvey.Result.Missing(String key) -> new Result.Missing(key);
             case TransferSurvey.Result.Failed(Problem problem) -> new Result.Failed(problem);
@@ -130,22 +127,17 @@ public final class DifferenceSurvey {
         };
     }
 
-    private Result withOnlyHere(
-            TransferPlan plan, String directory, Losses losses, BooleanSupplier isCancelled) {
+    private Result withOnlyHere(TransferPlan plan, String directory, Losses losses, BooleanSupplier isCancelled) {
         Set<String> targets =
                 plan.items().stream().map(TransferPlan.Item::target).collect(Collectors.toSet());
-        return switch (new SubtreeReader(keys, limits.planned())
-                .read(directory, isCancelled, _ -> {})) {
+        return switch (new SubtreeReader(keys, limits.planned()).read(directory, isCancelled, _ -> {})) {
             case SubtreeReader.Result.Read(Subtree here) -> {
-                List<KeyNode> alone =
-                        here.nodes().stream()
-                                .filter(node ->
-                                        !node.isDirectory() && !targets.contains(node.key()))
-                                .toList();
+                List<KeyNode> alone = here.nodes().stream()
+                        .filter(node -> !node.isDirectory() && !targets.contains(node.key()))
+                        .toList();
                 yield new Result.Found(new Differences(plan, alone, losses));
             }
-            case SubtreeReader.Result.Missing _ ->
-                    new Result.Found(new Differences(plan, List.of(), losses));
+            case SubtreeReader.Result.Missing _ -> new Result.Found(new Differences(plan, List.of(), losses));
             case SubtreeReader.Result other -> unread(other, directory);
         };
     }

@@ -24,34 +24,25 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, Losses loss
 
     /** Each key, by its name. */
     public List<KeyDifference> list() {
-        Stream<KeyDifference> planned =
-                plan.items().stream()
-                        .filter(item -> !item.source().isDirectory())
-                        .map(Differences::difference);
-        Stream<KeyDifference> alone =
-                onlyHere.stream()
-                        .map(node ->
-                                new KeyDifference(
-                                        node.key(),
-                                        Kind.ONLY_HERE,
-                                        Optional.of(node),
-                                        Optional.empty()));
+        Stream<KeyDifference> planned = plan.items().stream()
+                .filter(item -> !item.source().isDirectory())
+                .map(Differences::difference);
+        Stream<KeyDifference> alone = onlyHere.stream()
+                .map(node -> new KeyDifference(node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty()));
         return Stream.concat(planned, alone)
                 .sorted(Comparator.comparing(KeyDifference::key))
                 .toList();
     }
 
     private static KeyDifference difference(TransferPlan.Item item) {
-        Kind kind =
-                switch (item.place()) {
-                    case FREE, MERGED -> Kind.NEW;
-                    case SAME -> Kind.SAME;
-                    case TAKEN -> Kind.CHANGED;
-                    case BLOCKED -> Kind.BLOCKED;
-                };
+        Kind kind = switch (item.place()) {
+            case FREE, MERGED -> Kind.NEW;
+            case SAME -> Kind.SAME;
+            case TAKEN -> Kind.CHANGED;
+            case BLOCKED -> Kind.BLOCKED;
+        };
         Optional<KeyNode> wanted = Optional.of(item.source());
-        return new KeyDifference(
-                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted);
+        return new KeyDifference(item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted);
     }
 
     /** The work that makes an end to the differences of these keys. */

@@ -68,9 +68,7 @@ final class DifferencesDialog extends RequestDialog {
         both.setText(texts.get("differences.both"));
         both.setSelected(scope == Scope.BOTH);
         content().getChildren().addAll(side.fields());
-        content()
-                .getChildren()
-                .addAll(field(texts.get(side.name() + ".here"), directory), both, view, leases);
+        content().getChildren().addAll(field(texts.get(side.name() + ".here"), directory), both, view, leases);
         side.onChange(model::forget);
         directory.textProperty().subscribe((_, _) -> model.forget());
         both.selectedProperty().subscribe((_, _) -> model.forget());
@@ -93,16 +91,14 @@ final class DifferencesDialog extends RequestDialog {
     @Override
     protected void send() {
         if (model.stateProperty().get() instanceof State.Found) {
-            model.run()
-                    .ifPresent(run -> {
-                        close();
-                        start.accept(side.subject(directory.getText().strip()), run);
-                    });
+            model.run().ifPresent(run -> {
+                close();
+                start.accept(side.subject(directory.getText().strip()), run);
+            });
             return;
         }
         Optional<Callable<Result>> reading =
-                side.reading(
-                        survey, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
+                side.reading(survey, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
         reading.ifPresentOrElse(model::look, () -> refuse(texts.get(side.name() + ".missing")));
     }
 
@@ -123,15 +119,12 @@ final class DifferencesDialog extends RequestDialog {
                         state instanceof State.Found
                                 ? texts.get("differences.take", count)
                                 : texts.get("differences.look"));
-        action().setDisable(
-                        state instanceof State.Reading
-                                || (state instanceof State.Found && count == 0));
+        action().setDisable(state instanceof State.Reading || (state instanceof State.Found && count == 0));
     }
 
     private String reason(Result why) {
         return switch (why) {
-            case Result.Unfit(String fault, var facts) ->
-                    texts.get("file.fault." + fault, facts.toArray());
+            case Result.Unfit(String fault, var facts) -> texts.get("file.fault." + fault, facts.toArray());
             case Result.TooLarge(int nodes) -> texts.get("transfer.tooLarge", nodes);
             case Result.Missing(String key) -> texts.get("problem.100", KeyNames.text(key));
             case Result.Failed(var problem) -> context.sentences().apply(problem);

@@ -63,8 +63,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         buildTable();
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(
-                table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
     }
 
     @Override
@@ -79,27 +78,26 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         table.setAccessibleText(texts.get("differences.accessible"));
         table.setFixedCellSize(ROW_HEIGHT);
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        TableColumn<Row, String> kind =
-                column("kind", 110, row -> texts.get("differences." + row.difference().kind()));
+        TableColumn<Row, String> kind = column(
+                "kind", 110, row -> texts.get("differences." + row.difference().kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
-        table.getColumns().add(column("key", 300, row -> KeyNames.text(row.difference().key())));
+        table.getColumns()
+                .add(column("key", 300, row -> KeyNames.text(row.difference().key())));
         table.getColumns().add(column("here", 145, row -> here(row.difference())));
-        table.getColumns().add(column("wanted", 145, row -> glance(row.difference().wanted())));
-        table.addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.SPACE) {
-                        chosen().filter(row -> row.difference().kind().isPossible())
-                                .ifPresent(row -> row.chosen().set(!row.chosen().get()));
-                        press.consume();
-                    }
-                });
+        table.getColumns()
+                .add(column("wanted", 145, row -> glance(row.difference().wanted())));
+        table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.SPACE) {
+                chosen().filter(row -> row.difference().kind().isPossible())
+                        .ifPresent(row -> row.chosen().set(!row.chosen().get()));
+                press.consume();
+            }
+        });
     }
 
     private TableColumn<Row, String> column(String name, double width, Function<Row, String> text) {
-        TableColumn<Row, String> column =
-                new TableColumn<>(texts.get("differences.column." + name));
+        TableColumn<Row, String> column = new TableColumn<>(texts.get("differences.column." + name));
         column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
         column.setMinWidth(80);
         column.setPrefWidth(width);
@@ -115,16 +113,14 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private String glance(Optional<KeyNode> node) {
-        return node.map(
-                        there -> {
-                            String value =
-                                    ByteKind.of(there.value().orElse("")) == ByteKind.TEXT
-                                            ? TreeEntry.of(there).glance()
-                                            : texts.get("differences.bytes");
-                            return there.ttl()
-                                    .map(ttl -> value + " (" + Durations.text(ttl) + ")")
-                                    .orElse(value);
-                        })
+        return node.map(there -> {
+                    String value = ByteKind.of(there.value().orElse("")) == ByteKind.TEXT
+                            ? TreeEntry.of(there).glance()
+                            : texts.get("differences.bytes");
+                    return there.ttl()
+                            .map(ttl -> value + " (" + Durations.text(ttl) + ")")
+                            .orElse(value);
+                })
                 .orElse("");
     }
 
@@ -142,10 +138,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         if (state instanceof State.Found found) {
             summary.setText(found.rows().isEmpty() ? texts.get("differences.none") : counts(found));
             losses.show(found.differences().losses());
-            all.setSelected(
-                    found.rows().stream()
-                            .filter(row -> row.difference().kind().isPossible())
-                            .allMatch(row -> row.chosen().get()));
+            all.setSelected(found.rows().stream()
+                    .filter(row -> row.difference().kind().isPossible())
+                    .allMatch(row -> row.chosen().get()));
             table.getItems().setAll(found.rows());
             double height = Math.clamp(found.rows().size() * ROW_HEIGHT + 44, 100, 240);
             table.setMinHeight(height);
@@ -179,14 +174,12 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private void showChosen() {
-        Optional<KeyDifference> difference =
-                chosen().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
+        Optional<KeyDifference> difference = chosen().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
-        difference.ifPresent(row ->
-                comparison.show(
-                        texts.get("differences.compare", KeyNames.text(row.key())),
-                        readable(row.here()),
-                        readable(row.wanted())));
+        difference.ifPresent(row -> comparison.show(
+                texts.get("differences.compare", KeyNames.text(row.key())),
+                readable(row.here()),
+                readable(row.wanted())));
     }
 
     private static String readable(Optional<KeyNode> node) {
@@ -202,7 +195,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         protected void updateItem(String text, boolean isEmpty) {
             super.updateItem(text, isEmpty);
             shown.ifPresent(row -> box.selectedProperty().unbindBidirectional(row.chosen()));
-            shown = isEmpty ? Optional.empty() : Optional.ofNullable(getTableRow().getItem());
+            shown = isEmpty
+                    ? Optional.empty()
+                    : Optional.ofNullable(getTableRow().getItem());
             setText(null);
             setGraphic(null);
             shown.ifPresent(row -> {
@@ -213,11 +208,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                     setGraphic(box);
                 } else {
                     setText(text);
-                    setGraphic(
-                            new IconView(
-                                    row.difference().kind() == Kind.SAME
-                                            ? Icon.CHECK
-                                            : Icon.ERROR));
+                    setGraphic(new IconView(row.difference().kind() == Kind.SAME ? Icon.CHECK : Icon.ERROR));
                 }
             });
         }

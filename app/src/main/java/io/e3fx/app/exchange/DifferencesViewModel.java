@@ -34,7 +34,9 @@ public final class DifferencesViewModel implements AutoCloseable {
         record Found(Differences differences, List<Row> rows) implements State {
             /** How many stand so. */
             public int count(Kind kind) {
-                return (int) rows.stream().filter(row -> row.difference().kind() == kind).count();
+                return (int) rows.stream()
+                        .filter(row -> row.difference().kind() == kind)
+                        .count();
             }
         }
 
@@ -50,8 +52,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     public record Row(KeyDifference difference, BooleanProperty chosen) {}
 
     private final Latest work;
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Nothing());
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
     private final ReadOnlyIntegerWrapper chosenCount = new ReadOnlyIntegerWrapper();
 
     /** Shows nothing yet. */
@@ -88,22 +89,16 @@ public final class DifferencesViewModel implements AutoCloseable {
             state.set(new State.Refused(result));
             return;
         }
-        List<Row> rows =
-                differences.list().stream()
-                        .sorted(Comparator.comparing(KeyDifference::kind))
-                        .map(difference -> {
-                            Kind kind = difference.kind();
-                            return new Row(
-                                    difference,
-                                    new SimpleBooleanProperty(
-                                            kind == Kind.NEW || kind == Kind.CHANGED));
-                        })
-                        .toList();
+        List<Row> rows = differences.list().stream()
+                .sorted(Comparator.comparing(KeyDifference::kind))
+                .map(difference -> {
+                    Kind kind = difference.kind();
+                    return new Row(difference, new SimpleBooleanProperty(kind == Kind.NEW || kind == Kind.CHANGED));
+                })
+                .toList();
         chosenCount.set((int) rows.stream().filter(row -> row.chosen().get()).count());
         rows.forEach(row ->
-                row.chosen()
-                        .subscribe((_, isChosen) ->
-                                chosenCount.set(chosenCount.get() + (isChosen ? 1 : -1))));
+                row.chosen().subscribe((_, isChosen) -> chosenCount.set(chosenCount.get() + (isChosen ? 1 : -1))));
         state.set(new State.Found(differences, rows));
     }
 
@@ -118,14 +113,11 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     /** The work that makes an end to what is chosen; absent when nothing is. */
     public Optional<DifferenceRun> run() {
-        return state.get() instanceof State.Found(Differences differences, var rows)
-                        && chosenCount.get() > 0
-                ? Optional.of(
-                        differences.taking(
-                                rows.stream()
-                                        .filter(row -> row.chosen().get())
-                                        .map(row -> row.difference().key())
-                                        .collect(Collectors.toSet())))
+        return state.get() instanceof State.Found(Differences differences, var rows) && chosenCount.get() > 0
+                ? Optional.of(differences.taking(rows.stream()
+                        .filter(row -> row.chosen().get())
+                        .map(row -> row.difference().key())
+                        .collect(Collectors.toSet())))
                 : Optional.empty();
     }
 

@@ -14,8 +14,7 @@ final class EnvFile {
 
     private static final Pattern SAFE = Pattern.compile("[\\w./:@%+,-]*");
 
-    private static final Pattern START =
-            Pattern.compile("\\s*(?:export\\s+)?([^\\s=#'\"]+)[ \\t]*=[ \\t]*");
+    private static final Pattern START = Pattern.compile("\\s*(?:export\\s+)?([^\\s=#'\"]+)[ \\t]*=[ \\t]*");
 
     private static final Pattern NOT_VARIABLE = Pattern.compile("\\W|^(?=\\d|$)");
 
@@ -36,9 +35,7 @@ final class EnvFile {
         if (SAFE.matcher(value).matches()) {
             return value;
         }
-        return value.indexOf('\'') < 0
-                ? "'" + value + "'"
-                : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
+        return value.indexOf('\'') < 0 ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
     }
 
     static FileContents read(String lines) throws UnfitFileException {
@@ -68,7 +65,8 @@ final class EnvFile {
                 entries.add(new FileEntry(name, first == '"' ? unescaped(value) : value));
             } else {
                 String value = lines.substring(start.end(), end);
-                entries.add(new FileEntry(name, value.replaceFirst("\\s+#.*", "").strip()));
+                entries.add(
+                        new FileEntry(name, value.replaceFirst("\\s+#.*", "").strip()));
             }
             at = end + 1;
         }

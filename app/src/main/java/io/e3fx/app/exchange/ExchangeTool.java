@@ -18,8 +18,7 @@ import java.util.List;
 public final class ExchangeTool implements Tool {
 
     /** Writes what is chosen into a file. */
-    public static final AppCommand EXPORT =
-            new AppCommand("export", Icon.SAVE, AppCommand.Place.KEYS);
+    public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, AppCommand.Place.KEYS);
 
     /** Makes keys of a file. */
     public static final AppCommand IMPORT = new AppCommand("import", AppCommand.Place.KEYS);
@@ -73,26 +72,23 @@ public final class ExchangeTool implements Tool {
     }
 
     private void show(ComparisonSide side, Scope scope, Activity activity) {
-        DifferenceSurvey survey =
-                new DifferenceSurvey(
-                        page.cluster().access(),
-                        page.cluster().session().access(),
-                        OperationCommands.limits(),
-                        page.context().clock());
+        DifferenceSurvey survey = new DifferenceSurvey(
+                page.cluster().access(),
+                page.cluster().session().access(),
+                OperationCommands.limits(),
+                page.context().clock());
         new DifferencesDialog(
                         page,
                         side,
                         scope,
                         survey,
-                        (subject, run) ->
-                                operations.run(
-                                        new TaskLabel(activity, subject),
-                                        keys ->
-                                                run.job(
-                                                        keys,
-                                                        OperationCommands.limits(),
-                                                        page.context().clock()),
-                                        () -> {}))
+                        (subject, run) -> operations.run(
+                                new TaskLabel(activity, subject),
+                                keys -> run.job(
+                                        keys,
+                                        OperationCommands.limits(),
+                                        page.context().clock()),
+                                () -> {}))
                 .show();
     }
 

@@ -140,10 +140,7 @@ final class ExportDialog extends RequestDialog {
 
     /** The file beside the one that was typed, with the name that its format wants. */
     private void propose(FileFormat wanted) {
-        Path folder =
-                place.path()
-                        .map(Path::getParent)
-                        .orElseGet(() -> Path.of(System.getProperty("user.home")));
+        Path folder = place.path().map(Path::getParent).orElseGet(() -> Path.of(System.getProperty("user.home")));
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
         place.typed().setText(folder.resolve(name + end).toString());
     }

@@ -48,10 +48,8 @@ public final class ExportViewModel implements AutoCloseable {
     private final KeyNaming naming;
     private final Latest work;
     private final Background background;
-    private final ObjectProperty<FileFormat> format =
-            new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Working());
+    private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
     private Optional<Source> source = Optional.empty();
     private Optional<FileContents> fitted = Optional.empty();
 
@@ -83,16 +81,14 @@ public final class ExportViewModel implements AutoCloseable {
 
     /** Reads these keys, and directories with all that is listed below them; none lies in another. */
     public void read(List<String> paths) {
-        work.run(
-                () -> readAll(paths),
-                read -> {
-                    if (read instanceof Read.All(Source all)) {
-                        source = Optional.of(all);
-                        fit();
-                    } else if (read instanceof Read.None(State.Unread unread)) {
-                        state.set(unread);
-                    }
-                });
+        work.run(() -> readAll(paths), read -> {
+            if (read instanceof Read.All(Source all)) {
+                source = Optional.of(all);
+                fit();
+            } else if (read instanceof Read.None(State.Unread unread)) {
+                state.set(unread);
+            }
+        });
     }
 
     private sealed interface Read {
@@ -106,13 +102,11 @@ public final class ExportViewModel implements AutoCloseable {
         int nodes = 0;
         long bytes = 0;
         for (String path : paths) {
-            SubtreeReader.Bounds left =
-                    new SubtreeReader.Bounds(
-                            Math.max(1, FileLimits.EXPORTED.maxNodes() - nodes),
-                            Math.max(1, FileLimits.EXPORTED.maxValueBytes() - bytes));
+            SubtreeReader.Bounds left = new SubtreeReader.Bounds(
+                    Math.max(1, FileLimits.EXPORTED.maxNodes() - nodes),
+                    Math.max(1, FileLimits.EXPORTED.maxValueBytes() - bytes));
             SubtreeReader.Result result =
-                    new SubtreeReader(keys, left)
-                            .read(path, Thread.currentThread()::isInterrupted, _ -> {});
+                    new SubtreeReader(keys, left).read(path, Thread.currentThread()::isInterrupted, _ -> {});
             if (!(result instanceof SubtreeReader.Result.Read(Subtree subtree))) {
                 return new Read.None(new State.Unread(path, result));
             }
@@ -122,8 +116,7 @@ public final class ExportViewModel implements AutoCloseable {
         }
         boolean isOneDirectory =
                 subtrees.size() == 1 && subtrees.getFirst().nodes().getFirst().isDirectory();
-        return new Read.All(
-                new Source(subtrees, isOneDirectory ? paths.getFirst() : common(paths)));
+        return new Read.All(new Source(subtrees, isOneDirectory ? paths.getFirst() : common(paths)));
     }
 
     /** The directory that all are in. */
@@ -142,16 +135,11 @@ public final class ExportViewModel implements AutoCloseable {
         state.set(new State.Working());
         source.ifPresent(all -> {
             FileFormat wanted = format.get();
-            work.run(
-                    () -> fit(all, wanted),
-                    result -> {
-                        fitted = Optional.of(result.contents());
-                        state.set(
-                                new State.Ready(
-                                        result.contents().entries().size(),
-                                        result.contents().losses(),
-                                        result.beginning()));
-                    });
+            work.run(() -> fit(all, wanted), result -> {
+                fitted = Optional.of(result.contents());
+                state.set(new State.Ready(
+                        result.contents().entries().size(), result.contents().losses(), result.beginning()));
+            });
         });
     }
 
@@ -160,19 +148,15 @@ public final class ExportViewModel implements AutoCloseable {
     private Fitted fit(Source all, FileFormat wanted) {
         Naming names = wanted == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
         FileContents contents =
-                FormatFitting.fit(
-                        naming.contents(all.subtrees(), all.directory(), names),
-                        wanted,
-                        naming.separator());
-        String text =
-                wanted == FileFormat.FOLDER
-                        ? String.join(
-                                "\n",
-                                contents.entries().stream()
-                                        .limit(BEGINNING / 20)
-                                        .map(FileEntry::name)
-                                        .toList())
-                        : wanted.text(contents.entries(), naming.separator());
+                FormatFitting.fit(naming.contents(all.subtrees(), all.directory(), names), wanted, naming.separator());
+        String text = wanted == FileFormat.FOLDER
+                ? String.join(
+                        "\n",
+                        contents.entries().stream()
+                                .limit(BEGINNING / 20)
+                                .map(FileEntry::name)
+                                .toList())
+                : wanted.text(contents.entries(), naming.separator());
         return new Fitted(contents, beginning(text));
     }
 

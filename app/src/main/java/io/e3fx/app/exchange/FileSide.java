@@ -41,16 +41,9 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Result>> reading(
-            DifferenceSurvey survey, String directory, Scope scope) {
+    public Optional<Callable<Result>> reading(DifferenceSurvey survey, String directory, Scope scope) {
         return place.path()
-                .map(file ->
-                        () ->
-                                survey.ofFile(
-                                        file,
-                                        directory,
-                                        scope,
-                                        Thread.currentThread()::isInterrupted));
+                .map(file -> () -> survey.ofFile(file, directory, scope, Thread.currentThread()::isInterrupted));
     }
 
     @Override

@@ -33,7 +33,8 @@ final class FormatFitting {
     }
 
     private FileContents fit(FileContents contents) {
-        List<FileEntry> kept = contents.entries().stream().filter(this::isPossible).toList();
+        List<FileEntry> kept =
+                contents.entries().stream().filter(this::isPossible).toList();
         if (format.isTree()) {
             kept.forEach(entry -> addDirectories(name(entry)));
         }
@@ -63,18 +64,12 @@ final class FormatFitting {
     }
 
     private boolean isPossible(FileEntry entry) {
-        boolean isText =
-                !ByteText.isBinary(entry.value())
-                        && !(format == FileFormat.ENV && entry.value().indexOf('\0') >= 0);
+        boolean isText = !ByteText.isBinary(entry.value())
+                && !(format == FileFormat.ENV && entry.value().indexOf('\0') >= 0);
         boolean isNameText = !ByteText.isBinary(entry.name()) && entry.name().indexOf('\0') < 0;
-        boolean isDeep =
-                format.isTree()
-                        && entry.name().chars().filter(c -> c == separator).count()
-                                >= Formats.DEEPEST - 1;
-        boolean isPossible =
-                (isText || format.hasBytes())
-                        && (isNameText || format == FileFormat.ETCDCTL)
-                        && !isDeep;
+        boolean isDeep = format.isTree()
+                && entry.name().chars().filter(c -> c == separator).count() >= Formats.DEEPEST - 1;
+        boolean isPossible = (isText || format.hasBytes()) && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
         if (!isPossible) {
             losses.add(Loss.BYTES, entry.name());
         }
@@ -85,10 +80,10 @@ final class FormatFitting {
         return switch (format) {
             case ENV -> EnvFile.variable(entry.name());
             case FOLDER ->
-                    Pattern.compile(Pattern.quote(String.valueOf(separator)))
-                            .splitAsStream(entry.name())
-                            .map(OutgoingFiles::fileName)
-                            .collect(Collectors.joining(String.valueOf(separator)));
+                Pattern.compile(Pattern.quote(String.valueOf(separator)))
+                        .splitAsStream(entry.name())
+                        .map(OutgoingFiles::fileName)
+                        .collect(Collectors.joining(String.valueOf(separator)));
             case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> entry.name();
         };
     }

@@ -21,14 +21,12 @@ import tools.jackson.core.json.JsonFactory;
 /** Keys in JSON: in objects, as names with their separators, or as {@code etcdctl get -w json} prints them. Stateless. */
 final class JsonFile {
 
-    private static final JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxStringLength(FileLimits.MOST_CHARACTERS)
-                                    .maxNameLength(FileLimits.MOST_CHARACTERS)
-                                    .build())
-                    .build();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(FileLimits.MOST_CHARACTERS)
+                    .maxNameLength(FileLimits.MOST_CHARACTERS)
+                    .build())
+            .build();
 
     private JsonFile() {}
 
@@ -70,9 +68,7 @@ final class JsonFile {
             content.accept(out);
         }
         String compact = text.toString();
-        return Formats.pretty(Format.JSON, compact) instanceof Reformatted.Done(String lines)
-                ? lines + "\n"
-                : compact;
+        return Formats.pretty(Format.JSON, compact) instanceof Reformatted.Done(String lines) ? lines + "\n" : compact;
     }
 
     private static void write(NameTree tree, JsonGenerator out) {
@@ -112,14 +108,12 @@ final class JsonFile {
                 }
             }
             return isOfEtcdctl
-                    ? new FileContents(
-                            entries.entries(), FileContents.Naming.WHOLE, entries.losses())
+                    ? new FileContents(entries.entries(), FileContents.Naming.WHOLE, entries.losses())
                     : new FileContents(entries.entries(), entries.losses());
         }
     }
 
-    private static void readValue(
-            JsonParser in, String name, char separator, EntryCollector entries)
+    private static void readValue(JsonParser in, String name, char separator, EntryCollector entries)
             throws UnfitFileException {
         switch (in.currentToken()) {
             case START_OBJECT -> {
@@ -161,10 +155,7 @@ final class JsonFile {
                     default -> in.skipChildren();
                 }
             }
-            FileEntry entry =
-                    new FileEntry(
-                            key.orElseThrow(() -> new UnfitFileException(Fault.BASE64, "kvs")),
-                            value);
+            FileEntry entry = new FileEntry(key.orElseThrow(() -> new UnfitFileException(Fault.BASE64, "kvs")), value);
             entries.add(entry);
             if (hasLease) {
                 entries.lose(Loss.TIME, entry.name());

@@ -22,8 +22,7 @@ final class KeyFiles {
      *
      * @param place the file, which may be there already, or a folder that is not there yet
      */
-    static void write(FileContents contents, FileFormat format, char separator, Path place)
-            throws IOException {
+    static void write(FileContents contents, FileFormat format, char separator, Path place) throws IOException {
         if (format == FileFormat.FOLDER) {
             Files.createDirectory(place);
             for (FileEntry entry : contents.entries()) {
@@ -59,8 +58,7 @@ final class KeyFiles {
     }
 
     /** What a file of this name has. */
-    static FileContents read(String fileName, byte[] bytes, char separator)
-            throws UnfitFileException {
+    static FileContents read(String fileName, byte[] bytes, char separator) throws UnfitFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
         if (FileText.isPacked(bytes)) {
             throw new UnfitFileException(Fault.NO_TEXT);
@@ -98,8 +96,7 @@ final class KeyFiles {
         }
     }
 
-    private static void readFolder(
-            Path folder, String above, char separator, EntryCollector entries)
+    private static void readFolder(Path folder, String above, char separator, EntryCollector entries)
             throws IOException, UnfitFileException {
         if (above.chars().filter(c -> c == separator).count() > FileLimits.DEEPEST_FOLDER) {
             throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);

@@ -30,7 +30,8 @@ record KeyNaming(ApiVersion api, char separator) {
      * @param directory that the names are in
      */
     FileContents contents(List<Subtree> subtrees, String directory, Naming naming) {
-        List<KeyNode> nodes = subtrees.stream().flatMap(tree -> tree.nodes().stream()).toList();
+        List<KeyNode> nodes =
+                subtrees.stream().flatMap(tree -> tree.nodes().stream()).toList();
         String prefix = naming == Naming.WHOLE ? "" : prefix(directory, nodes);
         List<FileEntry> entries = new ArrayList<>();
         Losses.Collector losses = new Losses.Collector();
@@ -54,8 +55,7 @@ record KeyNaming(ApiVersion api, char separator) {
                 if (node.expires() && node.remainingTtl().isEmpty()) {
                     losses.add(Loss.TIME, key);
                 }
-                entries.add(
-                        new FileEntry(key.substring(prefix.length()), value, node.remainingTtl()));
+                entries.add(new FileEntry(key.substring(prefix.length()), value, node.remainingTtl()));
             }
         }
         return new FileContents(entries, naming, losses.losses());
@@ -67,10 +67,9 @@ record KeyNaming(ApiVersion api, char separator) {
         if (!directory.equals(KeyPaths.ROOT)) {
             return KeyNames.text(directory) + start;
         }
-        boolean allHaveIt =
-                nodes.stream()
-                        .filter(node -> !node.isDirectory())
-                        .allMatch(node -> KeyNames.text(node.key()).startsWith(start));
+        boolean allHaveIt = nodes.stream()
+                .filter(node -> !node.isDirectory())
+                .allMatch(node -> KeyNames.text(node.key()).startsWith(start));
         return allHaveIt ? start : "";
     }
 
@@ -81,16 +80,12 @@ record KeyNaming(ApiVersion api, char separator) {
             return path.equals(KeyPaths.ROOT) ? path : path + separator;
         }
         String name = typed.strip();
-        return name.isEmpty() || name.charAt(name.length() - 1) == separator
-                ? name
-                : name + separator;
+        return name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator;
     }
 
     /** The path of the directory of which all keys begin with this. */
     String top(String prefix) {
-        return prefix.length() < 2
-                ? KeyPaths.ROOT
-                : KeyNames.path(prefix.substring(0, prefix.length() - 1), separator);
+        return prefix.length() < 2 ? KeyPaths.ROOT : KeyNames.path(prefix.substring(0, prefix.length() - 1), separator);
     }
 
     /** Keys that shall be made, after the directories that they are in, and what can not be. */
@@ -145,14 +140,7 @@ record KeyNaming(ApiVersion api, char separator) {
 
     private static KeyNode node(String path, FileEntry entry, Instant now) {
         return new KeyNode(
-                path,
-                Optional.of(entry.value()),
-                false,
-                entry.ttl().map(now::plus),
-                entry.ttl(),
-                List.of(),
-                0,
-                0);
+                path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), List.of(), 0, 0);
     }
 
     private static KeyNode called(KeyNode key, String path) {
@@ -160,7 +148,6 @@ record KeyNaming(ApiVersion api, char separator) {
     }
 
     private static KeyNode directory(String path) {
-        return new KeyNode(
-                path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 }

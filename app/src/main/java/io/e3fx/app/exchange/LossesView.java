@@ -29,9 +29,8 @@ final class LossesView extends VBox {
     }
 
     private Label sentence(Loss loss, List<String> names) {
-        String some =
-                String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
-                        + (names.size() > MOST_NAMED ? ", \u2026" : "");
+        String some = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
+                + (names.size() > MOST_NAMED ? ", \u2026" : "");
         Label label = Nodes.label(texts.get("loss." + loss, names.size(), some), "dialog-sentence");
         label.setGraphic(new IconView(Icon.WARNING));
         label.setWrapText(true);

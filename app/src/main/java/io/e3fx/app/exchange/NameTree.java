@@ -22,11 +22,7 @@ sealed interface NameTree {
             String[] names = separated.split(entry.name(), -1);
             Branch at = root;
             for (int i = 0; i < names.length - 1; i++) {
-                at =
-                        (Branch)
-                                at.children()
-                                        .computeIfAbsent(
-                                                names[i], _ -> new Branch(new LinkedHashMap<>()));
+                at = (Branch) at.children().computeIfAbsent(names[i], _ -> new Branch(new LinkedHashMap<>()));
             }
             at.children().put(names[names.length - 1], new Leaf(entry.value()));
         }

@@ -51,8 +51,7 @@ final class PathField extends HBox {
     /** Asks where to write; the system asks whether to replace what is there. */
     Optional<Path> saveFile(Window owner) {
         FileChooser chooser = new FileChooser();
-        path().map(Path::getFileName)
-                .ifPresent(name -> chooser.setInitialFileName(name.toString()));
+        path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
         return take(chooser.showSaveDialog(owner));
     }
 
@@ -68,9 +67,7 @@ final class PathField extends HBox {
     Optional<Path> path() {
         try {
             Path path = Path.of(typed.getText().strip());
-            return path.isAbsolute() && path.getFileName() != null
-                    ? Optional.of(path)
-                    : Optional.empty();
+            return path.isAbsolute() && path.getFileName() != null ? Optional.of(path) : Optional.empty();
         } catch (InvalidPathException _) {
             return Optional.empty();
         }

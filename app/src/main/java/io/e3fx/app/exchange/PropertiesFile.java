@@ -25,17 +25,12 @@ final class PropertiesFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return text.toString()
-                .lines()
-                .skip(1)
-                .map(line -> ascii(line) + "\n")
-                .collect(Collectors.joining());
+        return text.toString().lines().skip(1).map(line -> ascii(line) + "\n").collect(Collectors.joining());
     }
 
     private static String ascii(String line) {
         return line.chars()
-                .mapToObj(c ->
-                        c >= ' ' && c <= '~' ? String.valueOf((char) c) : "\\u%04X".formatted(c))
+                .mapToObj(c -> c >= ' ' && c <= '~' ? String.valueOf((char) c) : "\\u%04X".formatted(c))
                 .collect(Collectors.joining());
     }
 

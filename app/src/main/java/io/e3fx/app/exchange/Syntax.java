@@ -14,9 +14,8 @@ final class Syntax {
         switch (Formats.check(format, text)) {
             case FormatCheck.Valid _ -> {}
             case FormatCheck.Invalid(int line, int column, String message) ->
-                    throw new UnfitFileException(Fault.SYNTAX, line, column, message);
-            case FormatCheck.Unchecked _ ->
-                    throw new UnfitFileException(Fault.TOO_LARGE, FileLimits.MOST_CHARACTERS);
+                throw new UnfitFileException(Fault.SYNTAX, line, column, message);
+            case FormatCheck.Unchecked _ -> throw new UnfitFileException(Fault.TOO_LARGE, FileLimits.MOST_CHARACTERS);
         }
     }
 }

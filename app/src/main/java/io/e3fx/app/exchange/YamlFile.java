@@ -38,63 +38,49 @@ final class YamlFile {
             Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z][\\w./-]{0,100}");
 
     /** A line that a block keeps as it is; what ends with blanks is safer in quotes. */
-    private static final Pattern LINE =
-            Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
+    private static final Pattern LINE = Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
 
-    private static final DumpSettings DUMPED =
-            DumpSettings.builder()
-                    .setWidth(Integer.MAX_VALUE / 2)
-                    .setSplitLines(false)
-                    .setMaxSimpleKeyLength(1024)
-                    .build();
+    private static final DumpSettings DUMPED = DumpSettings.builder()
+            .setWidth(Integer.MAX_VALUE / 2)
+            .setSplitLines(false)
+            .setMaxSimpleKeyLength(1024)
+            .build();
 
     private YamlFile() {}
 
     static String write(List<FileEntry> entries, char separator) {
         StringBuilder out = new StringBuilder();
-        new Dump(DUMPED)
-                .dumpNode(
-                        node(NameTree.of(entries, separator)),
-                        new StreamDataWriter() {
-                            @Override
-                            public void write(String text) {
-                                out.append(text);
-                            }
+        new Dump(DUMPED).dumpNode(node(NameTree.of(entries, separator)), new StreamDataWriter() {
+            @Override
+            public void write(String text) {
+                out.append(text);
+            }
 
-                            @Override
-                            public void write(String text, int from, int length) {
-                                out.append(text, from, from + length);
-                            }
-                        });
+            @Override
+            public void write(String text, int from, int length) {
+                out.append(text, from, from + length);
+            }
+        });
         return out.toString();
     }
 
     private static Node node(NameTree tree) {
         return switch (tree) {
-            case NameTree.Leaf(String value) when ByteText.isBinary(value) ->
-                    new ScalarNode(
-                            BINARY,
-                            Base64.getEncoder().encodeToString(ByteText.bytes(value)),
-                            ScalarStyle.DOUBLE_QUOTED);
+            case NameTree.Leaf(String value)
+            when ByteText.isBinary(value) ->
+                new ScalarNode(
+                        BINARY, Base64.getEncoder().encodeToString(ByteText.bytes(value)), ScalarStyle.DOUBLE_QUOTED);
             case NameTree.Leaf(String value) ->
-                    new ScalarNode(
-                            Tag.STR,
-                            value,
-                            isBlock(value) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
+                new ScalarNode(Tag.STR, value, isBlock(value) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
             case NameTree.Branch(var children) -> {
                 List<NodeTuple> tuples = new ArrayList<>();
-                children.forEach((name, child) ->
-                        tuples.add(
-                                new NodeTuple(
-                                        new ScalarNode(
-                                                Tag.STR,
-                                                name,
-                                                PLAIN_NAME.matcher(name).matches()
-                                                        ? ScalarStyle.PLAIN
-                                                        : ScalarStyle.DOUBLE_QUOTED),
-                                        node(child))));
-                yield new MappingNode(
-                        Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
+                children.forEach((name, child) -> tuples.add(new NodeTuple(
+                        new ScalarNode(
+                                Tag.STR,
+                                name,
+                                PLAIN_NAME.matcher(name).matches() ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED),
+                        node(child))));
+                yield new MappingNode(Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
             }
         };
     }
@@ -130,15 +116,17 @@ final class YamlFile {
         throw new UnfitFileException(Fault.NO_NAMES);
     }
 
-    private static void read(
-            MappingNode names, String above, char separator, EntryCollector entries)
+    private static void read(MappingNode names, String above, char separator, EntryCollector entries)
             throws UnfitFileException {
         if (above.chars().filter(c -> c == separator).count() > Formats.DEEPEST) {
             // A reference to what it is in.
             throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
         }
         for (NodeTuple tuple : names.getValue()) {
-            int line = tuple.getKeyNode().getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
+            int line = tuple.getKeyNode()
+                    .getStartMark()
+                    .map(mark -> mark.getLine() + 1)
+                    .orElse(0);
             if (!(tuple.getKeyNode() instanceof ScalarNode name)) {
                 throw new UnfitFileException(Fault.NO_NAME, line);
             }
@@ -147,17 +135,13 @@ final class YamlFile {
             }
             String whole = above + name.getValue();
             switch (tuple.getValueNode()) {
-                case MappingNode inside when inside.getValue().isEmpty() ->
-                        entries.lose(Loss.EMPTY_DIRECTORY, whole);
+                case MappingNode inside when inside.getValue().isEmpty() -> entries.lose(Loss.EMPTY_DIRECTORY, whole);
                 case MappingNode inside -> read(inside, whole + separator, separator, entries);
-                case ScalarNode value when value.getTag().equals(Tag.NULL) ->
-                        entries.lose(Loss.NO_VALUE, whole);
-                case ScalarNode value when value.getTag().equals(BINARY) ->
-                        entries.add(
-                                new FileEntry(
-                                        whole,
-                                        JsonFile.bytes(
-                                                value.getValue().replaceAll("\\s", ""), whole)));
+                case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, whole);
+                case ScalarNode value
+                when value.getTag().equals(BINARY) ->
+                    entries.add(
+                            new FileEntry(whole, JsonFile.bytes(value.getValue().replaceAll("\\s", ""), whole)));
                 case ScalarNode value -> entries.add(new FileEntry(whole, value.getValue()));
                 default -> entries.lose(Loss.LIST, whole);
             }

@@ -45,11 +45,10 @@ public final class Base64Content {
     /** The bytes as text; absent if they are none in this charset. */
     public Optional<String> text(Charset charset) {
         try {
-            CharBuffer text =
-                    charset.newDecoder()
-                            .onMalformedInput(CodingErrorAction.REPORT)
-                            .onUnmappableCharacter(CodingErrorAction.REPORT)
-                            .decode(ByteBuffer.wrap(bytes));
+            CharBuffer text = charset.newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPORT)
+                    .onUnmappableCharacter(CodingErrorAction.REPORT)
+                    .decode(ByteBuffer.wrap(bytes));
             return Optional.of(text.toString());
         } catch (CharacterCodingException _) {
             return Optional.empty();

@@ -27,13 +27,12 @@ public enum ByteKind {
 
     /** The value as people read it: a text as it is, what is packed unpacked, and any other bytes as {@link HexDump}. */
     public static String readable(String value) {
-        Optional<String> text =
-                switch (of(value)) {
-                    case TEXT -> Optional.of(value);
-                    case GZIP -> Gzip.unpacked(value).filter(packed -> of(packed) == TEXT);
-                    case KUBERNETES -> KubernetesObject.text(value);
-                    case OTHER -> Optional.empty();
-                };
+        Optional<String> text = switch (of(value)) {
+            case TEXT -> Optional.of(value);
+            case GZIP -> Gzip.unpacked(value).filter(packed -> of(packed) == TEXT);
+            case KUBERNETES -> KubernetesObject.text(value);
+            case OTHER -> Optional.empty();
+        };
         return text.orElseGet(() -> HexDump.of(ByteText.bytes(value)));
     }
 }

@@ -24,9 +24,7 @@ public enum ByteSpelling {
         StringBuilder out = new StringBuilder(bytes.length * 3);
         for (int at = 0; at < bytes.length; at += BYTES_IN_LINE) {
             out.append(at == 0 ? "" : "\n")
-                    .append(
-                            format.formatHex(
-                                    bytes, at, Math.min(bytes.length, at + BYTES_IN_LINE)));
+                    .append(format.formatHex(bytes, at, Math.min(bytes.length, at + BYTES_IN_LINE)));
         }
         return out.toString();
     }
@@ -35,11 +33,10 @@ public enum ByteSpelling {
     public Optional<String> value(String typed) {
         String digits = typed.replaceAll("\\s+", "");
         try {
-            return Optional.of(
-                    ByteText.of(
-                            this == BASE64
-                                    ? Base64.getDecoder().decode(digits)
-                                    : HexFormat.of().parseHex(digits)));
+            return Optional.of(ByteText.of(
+                    this == BASE64
+                            ? Base64.getDecoder().decode(digits)
+                            : HexFormat.of().parseHex(digits)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

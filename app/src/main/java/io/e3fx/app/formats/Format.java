@@ -17,18 +17,14 @@ public enum Format {
     /** Of a longer line only this much is looked at: no expression here needs more. */
     private static final int CHARACTERS_LOOKED_AT = 200;
 
-    private static final Pattern YAML_LINE =
-            Pattern.compile("(- .*|-|(- )*[^\\s:#\\[{&*!|>%@`][^:#]*:(\\s.*)?)");
-    private static final Pattern SETTING =
-            Pattern.compile("\\[.*]\\s*|(export\\s+)?[^\\s=:]+\\s*=.*");
+    private static final Pattern YAML_LINE = Pattern.compile("(- .*|-|(- )*[^\\s:#\\[{&*!|>%@`][^:#]*:(\\s.*)?)");
+    private static final Pattern SETTING = Pattern.compile("\\[.*]\\s*|(export\\s+)?[^\\s=:]+\\s*=.*");
 
     /** What is JSON beyond doubt, though it may be broken. */
-    private static final Pattern JSON_START =
-            Pattern.compile("[\\[\\s]*+\\{\\s*+\"[^\"\\n]*+\"\\s*+:");
+    private static final Pattern JSON_START = Pattern.compile("[\\[\\s]*+\\{\\s*+\"[^\"\\n]*+\"\\s*+:");
 
     /** What stands in JSON lines, in templates and in JSON with comments, and hardly ever in JSON. */
-    private static final Pattern JSON_DIALECT =
-            Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
+    private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
     /**
      * What the value is written in. It is plain when in doubt: what breaks the rules of a format is told to be of it only
@@ -36,12 +32,11 @@ public enum Format {
      */
     public static Format of(String value) {
         Format seen = atFirstSight(value);
-        boolean isSo =
-                switch (seen) {
-                    case YAML -> isRight(seen, value);
-                    case XML -> value.stripLeading().startsWith("<?xml") || isRight(seen, value);
-                    case JSON, SETTINGS, PLAIN -> true;
-                };
+        boolean isSo = switch (seen) {
+            case YAML -> isRight(seen, value);
+            case XML -> value.stripLeading().startsWith("<?xml") || isRight(seen, value);
+            case JSON, SETTINGS, PLAIN -> true;
+        };
         return isSo ? seen : PLAIN;
     }
 
@@ -52,13 +47,12 @@ public enum Format {
             return PLAIN;
         }
         Format like = byFirst(text.charAt(0));
-        boolean isLikeIt =
-                switch (like) {
-                    case JSON -> isSurelyJson(text) || isRight(like, value);
-                    case XML -> text.endsWith(">");
-                    case YAML -> isMostly(YAML_LINE, text);
-                    case SETTINGS, PLAIN -> false;
-                };
+        boolean isLikeIt = switch (like) {
+            case JSON -> isSurelyJson(text) || isRight(like, value);
+            case XML -> text.endsWith(">");
+            case YAML -> isMostly(YAML_LINE, text);
+            case SETTINGS, PLAIN -> false;
+        };
         if (isLikeIt) {
             return like;
         }
@@ -78,13 +72,12 @@ public enum Format {
         }
         char first = text.charAt(0);
         char last = text.charAt(text.length() - 1);
-        boolean isStillLikeIt =
-                switch (before) {
-                    case JSON -> byFirst(first) == JSON || last == '}' || last == ']';
-                    case XML -> byFirst(first) == XML || last == '>';
-                    case YAML -> byFirst(first) == JSON || isMostly(YAML_LINE, text);
-                    case SETTINGS, PLAIN -> false;
-                };
+        boolean isStillLikeIt = switch (before) {
+            case JSON -> byFirst(first) == JSON || last == '}' || last == ']';
+            case XML -> byFirst(first) == XML || last == '>';
+            case YAML -> byFirst(first) == JSON || isMostly(YAML_LINE, text);
+            case SETTINGS, PLAIN -> false;
+        };
         return isStillLikeIt ? before : PLAIN;
     }
 

@@ -13,12 +13,9 @@ public final class Gzip {
 
     /** What is in the value; absent when it is damaged, or more than anybody reads. */
     public static Optional<String> unpacked(String value) {
-        try (GZIPInputStream in =
-                new GZIPInputStream(new ByteArrayInputStream(ByteText.bytes(value)))) {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(ByteText.bytes(value)))) {
             byte[] bytes = in.readNBytes(Formats.MOST_CHARACTERS + 1);
-            return bytes.length > Formats.MOST_CHARACTERS
-                    ? Optional.empty()
-                    : Optional.of(ByteText.of(bytes));
+            return bytes.length > Formats.MOST_CHARACTERS ? Optional.empty() : Optional.of(ByteText.of(bytes));
         } catch (IOException _) {
             return Optional.empty();
         }

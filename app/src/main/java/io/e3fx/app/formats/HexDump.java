@@ -21,10 +21,7 @@ public final class HexDump {
         for (int at = 0; at < end; at += BYTES_IN_LINE) {
             int to = Math.min(end, at + BYTES_IN_LINE);
             String line = format.formatHex(bytes, at, to);
-            out.append(places.toHexDigits(at))
-                    .append("  ")
-                    .append(line)
-                    .repeat(" ", 3 * BYTES_IN_LINE - line.length());
+            out.append(places.toHexDigits(at)).append("  ").append(line).repeat(" ", 3 * BYTES_IN_LINE - line.length());
             for (int place = at; place < to; place++) {
                 out.append(letter(bytes[place]));
             }

@@ -13,16 +13,14 @@ final class Json implements FormatRules {
 
     private static final int LONGEST_NUMBER = 10_000;
     private static final String INDENT = "  ";
-    private static final JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(Formats.DEEPEST)
-                                    .maxStringLength(Formats.MOST_CHARACTERS)
-                                    .maxNameLength(Formats.MOST_CHARACTERS)
-                                    .maxNumberLength(LONGEST_NUMBER)
-                                    .build())
-                    .build();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Formats.DEEPEST)
+                    .maxStringLength(Formats.MOST_CHARACTERS)
+                    .maxNameLength(Formats.MOST_CHARACTERS)
+                    .maxNumberLength(LONGEST_NUMBER)
+                    .build())
+            .build();
 
     @Override
     public FormatCheck check(String value) {
@@ -38,12 +36,11 @@ final class Json implements FormatRules {
                 }
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
             }
-            return roots == 1
-                    ? new FormatCheck.Valid()
-                    : new FormatCheck.Invalid(1, 1, "There is no value");
+            return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "There is no value");
         } catch (JacksonException failure) {
             int line = failure.getLocation() == null ? 1 : failure.getLocation().getLineNr();
-            int column = failure.getLocation() == null ? 1 : failure.getLocation().getColumnNr();
+            int column =
+                    failure.getLocation() == null ? 1 : failure.getLocation().getColumnNr();
             return new FormatCheck.Invalid(
                     Math.max(1, line), Math.max(1, column), message(failure.getOriginalMessage()));
         }
@@ -51,9 +48,7 @@ final class Json implements FormatRules {
 
     /** Jackson's hints for programmers help nobody here. */
     private static String message(String original) {
-        return original.replaceAll(
-                        " *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))",
-                        "")
+        return original.replaceAll(" *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
                 .replaceAll(" {2,}", " ")
                 .strip();
     }
@@ -120,8 +115,7 @@ final class Json implements FormatRules {
             JsonToken token;
             do {
                 token = in.nextToken();
-                if (token != second.nextToken()
-                        || !Objects.equals(in.getString(), second.getString())) {
+                if (token != second.nextToken() || !Objects.equals(in.getString(), second.getString())) {
                     return false;
                 }
             } while (token != null);

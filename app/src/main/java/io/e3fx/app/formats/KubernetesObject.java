@@ -25,26 +25,24 @@ public final class KubernetesObject {
     private static final String MANAGED_FIELDS = "managedFields";
 
     /** The fields that all objects have. */
-    private static final Map<Integer, String> METADATA =
-            Map.ofEntries(
-                    Map.entry(1, "name"),
-                    Map.entry(2, "generateName"),
-                    Map.entry(3, "namespace"),
-                    Map.entry(5, "uid"),
-                    Map.entry(6, "resourceVersion"),
-                    Map.entry(7, "generation"),
-                    Map.entry(8, "creationTimestamp"),
-                    Map.entry(9, "deletionTimestamp"),
-                    Map.entry(10, "deletionGracePeriodSeconds"),
-                    Map.entry(11, "labels"),
-                    Map.entry(12, "annotations"),
-                    Map.entry(13, "ownerReferences"),
-                    Map.entry(14, "finalizers"),
-                    Map.entry(17, MANAGED_FIELDS));
+    private static final Map<Integer, String> METADATA = Map.ofEntries(
+            Map.entry(1, "name"),
+            Map.entry(2, "generateName"),
+            Map.entry(3, "namespace"),
+            Map.entry(5, "uid"),
+            Map.entry(6, "resourceVersion"),
+            Map.entry(7, "generation"),
+            Map.entry(8, "creationTimestamp"),
+            Map.entry(9, "deletionTimestamp"),
+            Map.entry(10, "deletionGracePeriodSeconds"),
+            Map.entry(11, "labels"),
+            Map.entry(12, "annotations"),
+            Map.entry(13, "ownerReferences"),
+            Map.entry(14, "finalizers"),
+            Map.entry(17, MANAGED_FIELDS));
 
     private static final Pattern TIME = Pattern.compile("(creation|deletion)Timestamp");
-    private static final Pattern PLAIN =
-            Pattern.compile("[\\p{L}\\p{N}_./][\\p{L}\\p{N}_./:@=+-]*+");
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_./][\\p{L}\\p{N}_./:@=+-]*+");
     private static final Pattern UNREADABLE = Pattern.compile("[\\p{Cntrl}&&[^\n\t\r]]");
 
     private final StringBuilder out = new StringBuilder();
@@ -57,8 +55,7 @@ public final class KubernetesObject {
             return Optional.empty();
         }
         try {
-            UnknownFieldSet envelope =
-                    UnknownFieldSet.parseFrom(ByteText.bytes(value.substring(START.length())));
+            UnknownFieldSet envelope = UnknownFieldSet.parseFrom(ByteText.bytes(value.substring(START.length())));
             UnknownFieldSet type = UnknownFieldSet.parseFrom(bytes(envelope, 1));
             UnknownFieldSet object = UnknownFieldSet.parseFrom(bytes(envelope, 2));
             KubernetesObject text = new KubernetesObject();
@@ -77,17 +74,16 @@ public final class KubernetesObject {
     }
 
     private void fields(UnknownFieldSet message, int level, Map<Integer, String> names) {
-        message.asMap()
-                .forEach((number, field) -> {
-                    String name = names.getOrDefault(number, number.toString());
-                    Stream.of(
-                                    field.getVarintList().stream(),
-                                    field.getFixed32List().stream(),
-                                    field.getFixed64List().stream().map(Double::longBitsToDouble))
-                            .flatMap(numbers -> numbers)
-                            .forEach(one -> line(level, name, one.toString()));
-                    parts(name, field.getLengthDelimitedList(), level);
-                });
+        message.asMap().forEach((number, field) -> {
+            String name = names.getOrDefault(number, number.toString());
+            Stream.of(
+                            field.getVarintList().stream(),
+                            field.getFixed32List().stream(),
+                            field.getFixed64List().stream().map(Double::longBitsToDouble))
+                    .flatMap(numbers -> numbers)
+                    .forEach(one -> line(level, name, one.toString()));
+            parts(name, field.getLengthDelimitedList(), level);
+        });
     }
 
     /** Texts and messages; an empty one is how Kubernetes writes that there is none. */
@@ -112,10 +108,7 @@ public final class KubernetesObject {
                 line(level, name, time(messages.get(i).get()));
             } else {
                 line(level, name, "");
-                fields(
-                        messages.get(i).get(),
-                        level + 1,
-                        level == 0 && name.equals("metadata") ? METADATA : Map.of());
+                fields(messages.get(i).get(), level + 1, level == 0 && name.equals("metadata") ? METADATA : Map.of());
             }
         }
     }
@@ -149,17 +142,18 @@ public final class KubernetesObject {
 
     /** Maps are lists of names with their values. */
     private static boolean isEntry(Optional<UnknownFieldSet> message) {
-        return message.filter(entry ->
-                        entry.asMap().size() == 2
-                                && entry.getField(1).getLengthDelimitedList().size() == 1
-                                && entry.getField(2).getLengthDelimitedList().size() == 1
-                                && !isBinary(ByteText.of(bytes(entry, 1).toByteArray())))
+        return message.filter(entry -> entry.asMap().size() == 2
+                        && entry.getField(1).getLengthDelimitedList().size() == 1
+                        && entry.getField(2).getLengthDelimitedList().size() == 1
+                        && !isBinary(ByteText.of(bytes(entry, 1).toByteArray())))
                 .isPresent();
     }
 
     private static String time(UnknownFieldSet time) {
         List<Long> seconds = time.getField(1).getVarintList();
-        return seconds.isEmpty() ? "" : Instant.ofEpochSecond(seconds.getFirst()).toString();
+        return seconds.isEmpty()
+                ? ""
+                : Instant.ofEpochSecond(seconds.getFirst()).toString();
     }
 
     private void text(int level, String name, ByteString bytes) {
@@ -187,8 +181,6 @@ public final class KubernetesObject {
         }
         return PLAIN.matcher(text).matches()
                 ? text
-                : "\""
-                        + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\t", "\\t")
-                        + "\"";
+                : "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\t", "\\t") + "\"";
     }
 }

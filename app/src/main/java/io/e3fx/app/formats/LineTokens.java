@@ -101,9 +101,7 @@ final class LineTokens {
         while (last >= 0 && (isBlank(text.charAt(last)) || "+-".indexOf(text.charAt(last)) >= 0)) {
             last--;
         }
-        return last > 0
-                && (text.charAt(last) == '|' || text.charAt(last) == '>')
-                && isBlank(text.charAt(last - 1));
+        return last > 0 && (text.charAt(last) == '|' || text.charAt(last) == '>') && isBlank(text.charAt(last - 1));
     }
 
     /** The lines of a block text: those that stand deeper than what it belongs to. */

@@ -119,11 +119,8 @@ final class Tokens {
         }
         String word = text.substring(at, Math.min(end, at + 40));
         char first = word.charAt(0);
-        boolean isNumber =
-                Character.isDigit(first)
-                        || (word.length() > 1
-                                && (first == '-' || first == '+')
-                                && Character.isDigit(word.charAt(1)));
+        boolean isNumber = Character.isDigit(first)
+                || (word.length() > 1 && (first == '-' || first == '+') && Character.isDigit(word.charAt(1)));
         if (WORDS.contains(word)) {
             take(end, Token.Kind.WORD);
         } else if (isNumber) {

@@ -44,8 +44,6 @@ public sealed interface ValueWarning {
 
     /** What is to be said, if anything, when the value replaces the one before. */
     static Optional<ValueWarning> of(String before, String value) {
-        return LostBytes.of(value)
-                .<ValueWarning>map(warning -> warning)
-                .or(() -> Broken.of(before, value));
+        return LostBytes.of(value).<ValueWarning>map(warning -> warning).or(() -> Broken.of(before, value));
     }
 }

@@ -24,10 +24,7 @@ final class Xml implements FormatRules {
             int depth = 0;
             while (in.hasNext()) {
                 int event = in.next();
-                depth +=
-                        event == XMLStreamReader.START_ELEMENT
-                                ? 1
-                                : event == XMLStreamReader.END_ELEMENT ? -1 : 0;
+                depth += event == XMLStreamReader.START_ELEMENT ? 1 : event == XMLStreamReader.END_ELEMENT ? -1 : 0;
                 if (depth > Formats.DEEPEST) {
                     return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);
                 }
@@ -39,9 +36,7 @@ final class Xml implements FormatRules {
             int column =
                     failure.getLocation() == null ? 1 : failure.getLocation().getColumnNumber();
             return new FormatCheck.Invalid(
-                    Math.max(1, line),
-                    Math.max(1, column),
-                    message(String.valueOf(failure.getMessage())));
+                    Math.max(1, line), Math.max(1, column), message(String.valueOf(failure.getMessage())));
         }
     }
 
@@ -96,7 +91,7 @@ final class Xml implements FormatRules {
                     switch (in.getEventType()) {
                         case XMLStreamReader.START_ELEMENT -> List.of(tag(in), content(in));
                         case XMLStreamReader.PROCESSING_INSTRUCTION ->
-                                List.of(in.getPITarget(), String.valueOf(in.getPIData()));
+                            List.of(in.getPITarget(), String.valueOf(in.getPIData()));
                         default -> List.of(in.hasText() ? String.valueOf(in.getText()) : "");
                     });
         }
@@ -209,10 +204,9 @@ final class Xml implements FormatRules {
                 kind = Kind.OTHER;
             } else {
                 end = endOfTag(value, at);
-                kind =
-                        value.startsWith("</", at)
-                                ? Kind.CLOSE
-                                : value.startsWith("/>", end - 2) ? Kind.EMPTY : Kind.OPEN;
+                kind = value.startsWith("</", at)
+                        ? Kind.CLOSE
+                        : value.startsWith("/>", end - 2) ? Kind.EMPTY : Kind.OPEN;
             }
             pieces.add(new Piece(kind, value.substring(at, end)));
             at = end;

@@ -64,8 +64,7 @@ final class XmlTokens {
                 int start = tokens.at();
                 tokens.skip(1);
                 int end = tokens.find(String.valueOf(c)) + 1;
-                tokens.found()
-                        .add(new Token(start, Math.min(end, tokens.length()), Token.Kind.STRING));
+                tokens.found().add(new Token(start, Math.min(end, tokens.length()), Token.Kind.STRING));
                 tokens.skipTo(end);
             } else if (c == '/' || c == '=') {
                 tokens.take(tokens.at() + 1, Token.Kind.SIGN);

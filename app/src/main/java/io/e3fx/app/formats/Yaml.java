@@ -37,12 +37,11 @@ final class Yaml implements FormatRules {
     private static final int WIDTH = Integer.MAX_VALUE / 2;
 
     /** What some version of YAML takes for something else than a text when it has no quotes: 22:22 is a number in 1.1. */
-    private static final Pattern NO_TEXT =
-            Pattern.compile(
-                    "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
-                            + "|[-+]?[0-9.][0-9_,]*(:[0-5]?[0-9])*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
-                            + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
-                    Pattern.CASE_INSENSITIVE);
+    private static final Pattern NO_TEXT = Pattern.compile(
+            "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
+                    + "|[-+]?[0-9.][0-9_,]*(:[0-5]?[0-9])*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
+                    + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
+            Pattern.CASE_INSENSITIVE);
 
     /** With quotes or without. */
     private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
@@ -68,11 +67,8 @@ final class Yaml implements FormatRules {
             return new FormatCheck.Valid();
         } catch (MarkedYamlEngineException failure) {
             return failure.getProblemMark()
-                    .map(mark ->
-                            new FormatCheck.Invalid(
-                                    mark.getLine() + 1,
-                                    mark.getColumn() + 1,
-                                    String.valueOf(failure.getProblem())))
+                    .map(mark -> new FormatCheck.Invalid(
+                            mark.getLine() + 1, mark.getColumn() + 1, String.valueOf(failure.getProblem())))
                     .orElseGet(() -> new FormatCheck.Invalid(1, 1, failure.getProblem()));
         } catch (YamlEngineException failure) {
             return new FormatCheck.Invalid(1, 1, String.valueOf(failure.getMessage()));
@@ -85,11 +81,10 @@ final class Yaml implements FormatRules {
             return anchors.contains(name)
                     ? Optional.empty()
                     : event.getStartMark()
-                            .map(mark ->
-                                    new FormatCheck.Invalid(
-                                            mark.getLine() + 1,
-                                            mark.getColumn() + 1,
-                                            "There is no anchor of the name " + name));
+                            .map(mark -> new FormatCheck.Invalid(
+                                    mark.getLine() + 1,
+                                    mark.getColumn() + 1,
+                                    "There is no anchor of the name " + name));
         }
         if (event instanceof NodeEvent node) {
             node.getAnchor().ifPresent(anchor -> anchors.add(String.valueOf(anchor)));
@@ -107,47 +102,46 @@ final class Yaml implements FormatRules {
 
     @Override
     public Reformatted pretty(String value) {
-        DumpSettings settings =
-                DumpSettings.builder()
-                        .setDumpComments(true)
-                        .setIndent(2)
-                        .setIndicatorIndent(2)
-                        .setIndentWithIndicator(true)
-                        .setWidth(WIDTH)
-                        .setMaxSimpleKeyLength(LONGEST_NAME)
-                        .build();
+        DumpSettings settings = DumpSettings.builder()
+                .setDumpComments(true)
+                .setIndent(2)
+                .setIndicatorIndent(2)
+                .setIndentWithIndicator(true)
+                .setWidth(WIDTH)
+                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .build();
         return emit(events(value, true), settings);
     }
 
     @Override
     public Reformatted minify(String value) {
-        DumpSettings settings =
-                DumpSettings.builder().setWidth(WIDTH).setMaxSimpleKeyLength(LONGEST_NAME).build();
+        DumpSettings settings = DumpSettings.builder()
+                .setWidth(WIDTH)
+                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .build();
         return emit(events(value, false).map(Yaml::inOneLine), settings);
     }
 
     private static Event inOneLine(Event event) {
         return switch (event) {
             case MappingStartEvent start ->
-                    new MappingStartEvent(
-                            start.getAnchor(),
-                            start.getTag(),
-                            start.isImplicit(),
-                            FlowStyle.FLOW,
-                            start.getStartMark(),
-                            start.getEndMark());
+                new MappingStartEvent(
+                        start.getAnchor(),
+                        start.getTag(),
+                        start.isImplicit(),
+                        FlowStyle.FLOW,
+                        start.getStartMark(),
+                        start.getEndMark());
             case SequenceStartEvent start ->
-                    new SequenceStartEvent(
-                            start.getAnchor(),
-                            start.getTag(),
-                            start.isImplicit(),
-                            FlowStyle.FLOW,
-                            start.getStartMark(),
-                            start.getEndMark());
-            case ScalarEvent scalar when isNothing(scalar) ->
-                    with(scalar, "null", scalar.getScalarStyle());
-            case ScalarEvent scalar when isBlock(scalar) ->
-                    with(scalar, scalar.getValue(), ScalarStyle.DOUBLE_QUOTED);
+                new SequenceStartEvent(
+                        start.getAnchor(),
+                        start.getTag(),
+                        start.isImplicit(),
+                        FlowStyle.FLOW,
+                        start.getStartMark(),
+                        start.getEndMark());
+            case ScalarEvent scalar when isNothing(scalar) -> with(scalar, "null", scalar.getScalarStyle());
+            case ScalarEvent scalar when isBlock(scalar) -> with(scalar, scalar.getValue(), ScalarStyle.DOUBLE_QUOTED);
             default -> event;
         };
     }
@@ -164,13 +158,14 @@ final class Yaml implements FormatRules {
     }
 
     private static boolean isBlock(ScalarEvent scalar) {
-        return scalar.getScalarStyle() == ScalarStyle.LITERAL
-                || scalar.getScalarStyle() == ScalarStyle.FOLDED;
+        return scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
     }
 
     /** Whether nothing stands where a value could. */
     private static boolean isNothing(ScalarEvent scalar) {
-        return scalar.isPlain() && scalar.getTag().isEmpty() && scalar.getValue().isEmpty();
+        return scalar.isPlain()
+                && scalar.getTag().isEmpty()
+                && scalar.getValue().isEmpty();
     }
 
     /** YAML's own bound for a name that stands on one line with its value. */
@@ -178,18 +173,17 @@ final class Yaml implements FormatRules {
 
     private static Reformatted emit(Stream<Event> events, DumpSettings settings) {
         StringBuilder out = new StringBuilder();
-        StreamDataWriter writer =
-                new StreamDataWriter() {
-                    @Override
-                    public void write(String text) {
-                        out.append(text);
-                    }
+        StreamDataWriter writer = new StreamDataWriter() {
+            @Override
+            public void write(String text) {
+                out.append(text);
+            }
 
-                    @Override
-                    public void write(String text, int from, int length) {
-                        out.append(text, from, from + length);
-                    }
-                };
+            @Override
+            public void write(String text, int from, int length) {
+                out.append(text, from, from + length);
+            }
+        };
         try {
             Emitter emitter = new Emitter(settings, writer);
             events.forEach(emitter::emit);
@@ -220,8 +214,7 @@ final class Yaml implements FormatRules {
     private static Iterator<Event> counted(String value) {
         return events(value, true)
                 .filter(event ->
-                        !(event instanceof CommentEvent comment)
-                                || comment.getCommentType() != CommentType.BLANK_LINE)
+                        !(event instanceof CommentEvent comment) || comment.getCommentType() != CommentType.BLANK_LINE)
                 .iterator();
     }
 
@@ -229,16 +222,16 @@ final class Yaml implements FormatRules {
         if (event.getEventId() != other.getEventId()) {
             return false;
         }
-        if (event instanceof NodeEvent node
-                && !node.getAnchor().equals(((NodeEvent) other).getAnchor())) {
+        if (event instanceof NodeEvent node && !node.getAnchor().equals(((NodeEvent) other).getAnchor())) {
             return false;
         }
         return switch (event) {
             case ScalarEvent scalar -> isSame(scalar, (ScalarEvent) other);
-            case CollectionStartEvent start ->
-                    start.getTag().equals(((CollectionStartEvent) other).getTag());
+            case CollectionStartEvent start -> start.getTag().equals(((CollectionStartEvent) other).getTag());
             case CommentEvent comment ->
-                    comment.getValue().strip().equals(((CommentEvent) other).getValue().strip());
+                comment.getValue()
+                        .strip()
+                        .equals(((CommentEvent) other).getValue().strip());
             default -> true;
         };
     }
@@ -249,9 +242,7 @@ final class Yaml implements FormatRules {
         }
         return scalar.getTag().equals(other.getTag())
                 && scalar.getValue().equals(other.getValue())
-                && (scalar.isPlain() == other.isPlain()
-                        || scalar.getTag().isPresent()
-                        || isText(scalar.getValue()));
+                && (scalar.isPlain() == other.isPlain() || scalar.getTag().isPresent() || isText(scalar.getValue()));
     }
 
     private static boolean isNull(ScalarEvent scalar) {
@@ -277,23 +268,18 @@ final class Yaml implements FormatRules {
             return event;
         }
         String value = scalar.getValue();
-        boolean hasEndAdded =
-                isBlock(scalar)
-                        && value.endsWith("\n")
-                        && scalar.getEndMark().filter(mark -> mark.getColumn() > 0).isPresent();
-        return with(
-                scalar,
-                hasEndAdded ? value.substring(0, value.length() - 1) : value,
-                scalar.getScalarStyle());
+        boolean hasEndAdded = isBlock(scalar)
+                && value.endsWith("\n")
+                && scalar.getEndMark().filter(mark -> mark.getColumn() > 0).isPresent();
+        return with(scalar, hasEndAdded ? value.substring(0, value.length() - 1) : value, scalar.getScalarStyle());
     }
 
     private static Iterable<Event> parse(String value, boolean withComments) {
-        LoadSettings settings =
-                LoadSettings.builder()
-                        .setLabel("value")
-                        .setCodePointLimit(Formats.MOST_CHARACTERS)
-                        .setParseComments(withComments)
-                        .build();
+        LoadSettings settings = LoadSettings.builder()
+                .setLabel("value")
+                .setCodePointLimit(Formats.MOST_CHARACTERS)
+                .setParseComments(withComments)
+                .build();
         return new Parse(settings).parseString(value);
     }
 }

@@ -47,16 +47,15 @@ public final class Background {
     public <T> Subscription runInterruptibly(Callable<T> work, Consumer<? super T> done) {
         AtomicBoolean isWanted = new AtomicBoolean(true);
         FutureTask<Boolean> task =
-                new FutureTask<>(
-                        () -> {
-                            T result = work.call();
-                            mailbox.post(() -> {
-                                if (isWanted.get()) {
-                                    done.accept(result);
-                                }
-                            });
-                            return true;
-                        }) {
+                new FutureTask<>(() -> {
+                    T result = work.call();
+                    mailbox.post(() -> {
+                        if (isWanted.get()) {
+                            done.accept(result);
+                        }
+                    });
+                    return true;
+                }) {
                     @Override
                     protected void setException(Throwable failure) {
                         super.setException(failure);

@@ -68,13 +68,12 @@ public final class Banner extends HBox {
             Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
         }
         picture.getChildren()
-                .setAll(
-                        new IconView(
-                                switch (tone) {
-                                    case INFO -> Icon.INFO;
-                                    case WARNING -> Icon.WARNING;
-                                    case DANGER -> Icon.ERROR;
-                                }));
+                .setAll(new IconView(
+                        switch (tone) {
+                            case INFO -> Icon.INFO;
+                            case WARNING -> Icon.WARNING;
+                            case DANGER -> Icon.ERROR;
+                        }));
         title.setText(newTitle);
         sentence.setText(newSentence);
         Nodes.show(sentence, !newSentence.isEmpty());

@@ -46,11 +46,10 @@ public final class Dialogs {
         Window window = pane.getScene().getWindow();
         pane.applyCss();
         double edges = window.getHeight() - pane.getScene().getHeight();
-        Rectangle2D screen =
-                Screen.getScreensForRectangle(window.getX(), window.getY(), 1, 1).stream()
-                        .findFirst()
-                        .orElseGet(Screen::getPrimary)
-                        .getVisualBounds();
+        Rectangle2D screen = Screen.getScreensForRectangle(window.getX(), window.getY(), 1, 1).stream()
+                .findFirst()
+                .orElseGet(Screen::getPrimary)
+                .getVisualBounds();
         double height = Math.min(pane.prefHeight(pane.getWidth()) + edges, screen.getHeight());
         window.setHeight(height);
         window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - height)));

@@ -28,9 +28,7 @@ public final class EmptyState extends VBox {
         picture.getStyleClass().add("empty-picture");
         sentence.setWrapText(true);
         sentence.setMinHeight(USE_PREF_SIZE);
-        heightProperty()
-                .subscribe(
-                        height -> Nodes.show(picture, height.doubleValue() >= HEIGHT_WITH_PICTURE));
+        heightProperty().subscribe(height -> Nodes.show(picture, height.doubleValue() >= HEIGHT_WITH_PICTURE));
         buttons.setAlignment(Pos.CENTER);
         buttons.getStyleClass().add("empty-buttons");
         getChildren().addAll(picture, title, sentence, buttons);

@@ -10,16 +10,11 @@ public final class FormArea extends TextArea {
 
     /** An empty field. */
     public FormArea() {
-        addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.TAB && !press.isShortcutDown()) {
-                        requestFocusTraversal(
-                                press.isShiftDown()
-                                        ? TraversalDirection.PREVIOUS
-                                        : TraversalDirection.NEXT);
-                        press.consume();
-                    }
-                });
+        addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.TAB && !press.isShortcutDown()) {
+                requestFocusTraversal(press.isShiftDown() ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
+                press.consume();
+            }
+        });
     }
 }

@@ -27,8 +27,7 @@ public final class FxBatch<T> {
     private final long intervalNanos;
     private long lastNanos;
 
-    private FxBatch(
-            FxMailbox mailbox, Duration shortestInterval, Consumer<? super List<T>> reader) {
+    private FxBatch(FxMailbox mailbox, Duration shortestInterval, Consumer<? super List<T>> reader) {
         this.mailbox = mailbox;
         this.intervalNanos = shortestInterval.toNanos();
         this.reader = reader;

@@ -48,16 +48,14 @@ public final class FxMailbox {
 
     /** Runs the action on the FX thread after a while. */
     public void postAfter(Duration wait, Runnable action) {
-        Thread.ofVirtual()
-                .name("mailbox-delay")
-                .start(() -> {
-                    try {
-                        Thread.sleep(wait);
-                    } catch (InterruptedException _) {
-                        Thread.currentThread().interrupt();
-                    }
-                    post(action);
-                });
+        Thread.ofVirtual().name("mailbox-delay").start(() -> {
+            try {
+                Thread.sleep(wait);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            post(action);
+        });
     }
 
     private void deliver() {

@@ -27,18 +27,17 @@ public final class Latest {
     /** Does this when nothing else has been asked for during the quiet time. */
     public <T> void run(Duration quiet, Callable<T> work, Consumer<? super T> done) {
         cancel();
-        underWay =
-                background.runInterruptibly(
-                        () -> {
-                            if (quiet.isPositive()) {
-                                Thread.sleep(quiet);
-                            }
-                            return work.call();
-                        },
-                        result -> {
-                            underWay = Subscription.EMPTY;
-                            done.accept(result);
-                        });
+        underWay = background.runInterruptibly(
+                () -> {
+                    if (quiet.isPositive()) {
+                        Thread.sleep(quiet);
+                    }
+                    return work.call();
+                },
+                result -> {
+                    underWay = Subscription.EMPTY;
+                    done.accept(result);
+                });
     }
 
     /** Gives up what is under way. */

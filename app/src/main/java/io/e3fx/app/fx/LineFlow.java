@@ -53,13 +53,8 @@ public abstract class LineFlow<C extends Region> extends Region {
     // What gets to know of it here asks it for nothing before it is in a window.
     @SuppressWarnings("this-escape")
     protected LineFlow() {
-        styledHeight =
-                STYLES.createStyleableNumberProperty(
-                        this,
-                        "lineHeight",
-                        "-e3-line-height",
-                        flow -> flow.styledHeight,
-                        LINE_HEIGHT);
+        styledHeight = STYLES.createStyleableNumberProperty(
+                this, "lineHeight", "-e3-line-height", flow -> flow.styledHeight, LINE_HEIGHT);
         if (styledHeight instanceof Property<?> height) {
             height.subscribe(this::changeHeight);
         }
@@ -68,12 +63,11 @@ public abstract class LineFlow<C extends Region> extends Region {
         bar.setOrientation(Orientation.VERTICAL);
         bar.setMax(1);
         bar.setManaged(false);
-        bar.valueProperty()
-                .subscribe((_, value) -> {
-                    if (!isSettingBar) {
-                        scrollTo(value.doubleValue() * mostTop());
-                    }
-                });
+        bar.valueProperty().subscribe((_, value) -> {
+            if (!isSettingBar) {
+                scrollTo(value.doubleValue() * mostTop());
+            }
+        });
         // What is done with the bar means nothing to the lines beside it.
         bar.addEventHandler(MouseEvent.ANY, MouseEvent::consume);
         addEventHandler(ScrollEvent.SCROLL, this::scrolled);
@@ -205,15 +199,13 @@ public abstract class LineFlow<C extends Region> extends Region {
             cell.setVisible(isShown);
             if (isShown) {
                 fill(cell, place);
-                cell.resizeRelocate(
-                        0, Math.floor(place * lineHeight - top), Math.max(0, width), lineHeight);
+                cell.resizeRelocate(0, Math.floor(place * lineHeight - top), Math.max(0, width), lineHeight);
             }
         }
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
             case ROW_COUNT, ITEM_COUNT -> lineCount();
             case VERTICAL_SCROLLBAR -> bar;

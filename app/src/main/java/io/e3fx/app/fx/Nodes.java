@@ -36,8 +36,7 @@ public final class Nodes {
     }
 
     /** A button with a glyph alone; the name is its tooltip and its accessible name. */
-    public static Button iconButton(
-            Icon icon, String name, Runnable action, String... styleClasses) {
+    public static Button iconButton(Icon icon, String name, Runnable action, String... styleClasses) {
         Button button = button(icon, "", action, styleClasses);
         button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         button.getStyleClass().addAll("button-icon", "flat");
@@ -85,18 +84,16 @@ public final class Nodes {
     public static void fill(Pane pane, Node... parts) {
         List<Node> order = List.of(parts);
         for (Node part : order) {
-            part.visibleProperty()
-                    .subscribe(isShown -> {
-                        if (isShown && part.getParent() == null) {
-                            long place =
-                                    order.stream()
-                                            .takeWhile(before -> !before.equals(part))
-                                            .filter(before -> before.getParent() != null)
-                                            .count();
-                            pane.getChildren().add((int) place, part);
-                            part.applyCss();
-                        }
-                    });
+            part.visibleProperty().subscribe(isShown -> {
+                if (isShown && part.getParent() == null) {
+                    long place = order.stream()
+                            .takeWhile(before -> !before.equals(part))
+                            .filter(before -> before.getParent() != null)
+                            .count();
+                    pane.getChildren().add((int) place, part);
+                    part.applyCss();
+                }
+            });
         }
     }
 

@@ -28,8 +28,7 @@ public abstract class RequestDialog {
 
     /** The events that lead to a subclass come once it is shown. */
     @SuppressWarnings("this-escape")
-    protected RequestDialog(
-            Window owner, Icon icon, String title, ButtonType actionType, ButtonType cancelType) {
+    protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, ButtonType cancelType) {
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setTitle(title);
@@ -49,22 +48,16 @@ public abstract class RequestDialog {
         action.getStyleClass().add(Styles.ACCENT);
         // Buttons of one size keep it when the text of one becomes longer.
         ButtonBar.setButtonUniformSize(action, false);
-        all.addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ENTER
-                            && press.isShortcutDown()
-                            && !action.isDisabled()) {
-                        press.consume();
-                        send();
-                    }
-                });
-        action.addEventFilter(
-                ActionEvent.ACTION,
-                press -> {
-                    press.consume();
-                    send();
-                });
+        all.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
+                press.consume();
+                send();
+            }
+        });
+        action.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            send();
+        });
     }
 
     protected static ButtonType button(String text, ButtonBar.ButtonData data) {

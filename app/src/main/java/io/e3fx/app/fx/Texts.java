@@ -26,12 +26,10 @@ public final class Texts {
 
     /** The product's texts in the language of {@link Locale.Category#DISPLAY}, or else in English. */
     public static Texts load() {
-        return new Texts(
-                ResourceBundle.getBundle(
-                        "io.e3fx.app.messages",
-                        Locale.getDefault(Locale.Category.DISPLAY),
-                        ResourceBundle.Control.getNoFallbackControl(
-                                ResourceBundle.Control.FORMAT_PROPERTIES)));
+        return new Texts(ResourceBundle.getBundle(
+                "io.e3fx.app.messages",
+                Locale.getDefault(Locale.Category.DISPLAY),
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES)));
     }
 
     /** Texts of which some have other words: those under their name, a dot and that of the variant. */
@@ -49,8 +47,7 @@ public final class Texts {
         String pattern = bundle.getString(bundle.containsKey(special) ? special : name);
         return arguments.length == 0
                 ? pattern
-                : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT))
-                        .format(arguments);
+                : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
     /** These sentences, without the empty ones, one after the other as the language writes them. */
@@ -60,9 +57,7 @@ public final class Texts {
 
     /** These sentences, without the empty ones, one after the other as the language writes them. */
     public String join(Stream<String> sentences) {
-        return sentences
-                .filter(sentence -> !sentence.isEmpty())
-                .collect(Collectors.joining(get("sentences.between")));
+        return sentences.filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(get("sentences.between")));
     }
 
     /** A whole number as {@link #get} writes it in a text: {@code 1,204}, by the system's settings. */

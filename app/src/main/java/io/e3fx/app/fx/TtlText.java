@@ -28,9 +28,7 @@ public final class TtlText {
             seconds += Long.parseLong(part.group(1)) * unitSeconds(part.group(2));
             end = part.end();
         }
-        return seconds > 0 && seconds <= MOST_SECONDS
-                ? Optional.of(Duration.ofSeconds(seconds))
-                : Optional.empty();
+        return seconds > 0 && seconds <= MOST_SECONDS ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
     }
 
     private static long unitSeconds(String unit) {

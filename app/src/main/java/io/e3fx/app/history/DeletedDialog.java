@@ -30,12 +30,7 @@ final class DeletedDialog extends PastDialog {
      * @param path of a key, or of the directory that they were in
      * @param bringBack makes these again
      */
-    DeletedDialog(
-            Window owner,
-            String path,
-            PastKeys past,
-            PageContext context,
-            Consumer<List<KeyNode>> bringBack) {
+    DeletedDialog(Window owner, String path, PastKeys past, PageContext context, Consumer<List<KeyNode>> bringBack) {
         super(owner, "deleted", path, () -> past.deleted(path), context);
         this.path = path;
         this.texts = context.texts();
@@ -44,10 +39,7 @@ final class DeletedDialog extends PastDialog {
         summary.setWrapText(true);
         summary.setMinHeight(Label.USE_PREF_SIZE);
         changes().getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        changes()
-                .getSelectionModel()
-                .getSelectedItems()
-                .addListener((Observable _) -> showChosen());
+        changes().getSelectionModel().getSelectedItems().addListener((Observable _) -> showChosen());
         content().getChildren().addAll(changes(), summary);
         read();
     }
@@ -85,10 +77,9 @@ final class DeletedDialog extends PastDialog {
     private void showChosen() {
         List<KeyNode> chosen = chosen();
         long bytes = chosen.stream().mapToLong(Subtree::valueBytes).sum();
-        summary.setText(
-                texts.join(
-                        text("deleted.summary", chosen.size(), Texts.number(bytes)),
-                        chosen.stream().anyMatch(KeyNode::expires) ? text("restore.lease") : ""));
+        summary.setText(texts.join(
+                text("deleted.summary", chosen.size(), Texts.number(bytes)),
+                chosen.stream().anyMatch(KeyNode::expires) ? text("restore.lease") : ""));
         action().setText(text("deleted.action", chosen.size()));
         action().setDisable(chosen.isEmpty());
     }

@@ -64,17 +64,10 @@ public final class HistoryCommands {
         String key = chosen.get();
         past().ifPresent(past -> {
             Together keys = access.together(new TaskLabel(Activity.RESTORE, key));
-            new HistoryDialog(
-                            host.window(),
-                            key,
-                            past,
-                            keys,
-                            context,
-                            () -> {
-                                operations.done(
-                                        context.texts().get("history.done", key), keys.number());
-                                cluster.keys().reveal(key);
-                            })
+            new HistoryDialog(host.window(), key, past, keys, context, () -> {
+                        operations.done(context.texts().get("history.done", key), keys.number());
+                        cluster.keys().reveal(key);
+                    })
                     .show();
         });
     }
@@ -82,8 +75,7 @@ public final class HistoryCommands {
     /** Offers to make deleted keys again: this one, and those below it. */
     public void showDeleted(String path) {
         past().ifPresent(past ->
-                new DeletedDialog(host.window(), path, past, context, keys -> bringBack(path, keys))
-                        .show());
+                new DeletedDialog(host.window(), path, past, context, keys -> bringBack(path, keys)).show());
     }
 
     private Optional<PastKeys> past() {
@@ -97,28 +89,16 @@ public final class HistoryCommands {
     private void bringBack(String path, List<KeyNode> keys) {
         Instant now = context.clock().instant();
         String first = keys.getFirst().key();
-        TransferPlan plan =
-                new TransferPlan(
-                        Transfer.Kind.RESTORE,
-                        keys.stream()
-                                .map(key ->
-                                        new TransferPlan.Item(
-                                                key,
-                                                key.key(),
-                                                TransferPlan.Place.FREE,
-                                                Optional.empty()))
-                                .toList(),
-                        now,
-                        List.of());
+        TransferPlan plan = new TransferPlan(
+                Transfer.Kind.RESTORE,
+                keys.stream()
+                        .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
+                        .toList(),
+                now,
+                List.of());
         operations.run(
                 new TaskLabel(Activity.RESTORE, keys.size() == 1 ? first : path),
-                access ->
-                        new TransferRun(
-                                access,
-                                plan,
-                                OnExisting.SKIP,
-                                OperationCommands.limits(),
-                                context.clock()),
+                access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), context.clock()),
                 () -> cluster.keys().reveal(first));
     }
 }

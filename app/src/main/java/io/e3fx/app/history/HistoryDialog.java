@@ -39,12 +39,7 @@ final class HistoryDialog extends PastDialog {
      * @param broughtBack done after that
      */
     HistoryDialog(
-            Window owner,
-            String key,
-            PastKeys past,
-            KeyAccess access,
-            PageContext context,
-            Runnable broughtBack) {
+            Window owner, String key, PastKeys past, KeyAccess access, PageContext context, Runnable broughtBack) {
         super(owner, "history", key, () -> past.versions(key), context);
         this.key = key;
         this.access = access;
@@ -105,18 +100,13 @@ final class HistoryDialog extends PastDialog {
     private void showChosen() {
         Optional<String> then = chosen().flatMap(change -> change.node().value());
         String shown = then.orElse("");
-        value.setText(
-                shown.length() > SHOWN_CHARACTERS
-                        ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026"
-                        : shown);
+        value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
         action().setDisable(then.isEmpty() || chosen().equals(Optional.of(now())));
         Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
         if (chosen().isPresent()) {
             comparison.show(
                     text(
-                            now().action().isRemoval()
-                                    ? "history.difference.gone"
-                                    : "history.difference",
+                            now().action().isRemoval() ? "history.difference.gone" : "history.difference",
                             Texts.number(now().node().modifiedIndex())),
                     shown,
                     now().node().value().orElse(""));
@@ -133,14 +123,9 @@ final class HistoryDialog extends PastDialog {
         action().setDisable(true);
         context.background()
                 .run(
-                        () ->
-                                isGone
-                                        ? access.restore(key, old, lease)
-                                        : access.save(
-                                                key,
-                                                old,
-                                                new Ttl.Unchanged(Optional.empty()),
-                                                newest),
+                        () -> isGone
+                                ? access.restore(key, old, lease)
+                                : access.save(key, old, new Ttl.Unchanged(Optional.empty()), newest),
                         this::answered);
     }
 

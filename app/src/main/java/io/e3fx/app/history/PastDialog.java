@@ -33,12 +33,7 @@ abstract class PastDialog extends RequestDialog {
      * @param name of the texts
      * @param path what is asked about
      */
-    PastDialog(
-            Window owner,
-            String name,
-            String path,
-            Callable<PastKeys.Result> reading,
-            PageContext context) {
+    PastDialog(Window owner, String name, String path, Callable<PastKeys.Result> reading, PageContext context) {
         super(
                 owner,
                 Icon.HISTORY,
@@ -117,10 +112,9 @@ abstract class PastDialog extends RequestDialog {
 
     private String about(PastKeys.Result.Found found) {
         String what = found.changes().isEmpty() ? nothing() : found.isCut() ? text("past.cut") : "";
-        String since =
-                found.compactedIndex().isPresent()
-                        ? text("past.since", Texts.number(found.compactedIndex().getAsLong()))
-                        : "";
+        String since = found.compactedIndex().isPresent()
+                ? text("past.since", Texts.number(found.compactedIndex().getAsLong()))
+                : "";
         return context.texts().join(what, since);
     }
 
@@ -134,13 +128,12 @@ abstract class PastDialog extends RequestDialog {
                 return;
             }
             setText(line(change));
-            setGraphic(
-                    new IconView(
-                            switch (change.action()) {
-                                case CREATE -> Icon.ADD_KEY;
-                                case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
-                                case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
-                            }));
+            setGraphic(new IconView(
+                    switch (change.action()) {
+                        case CREATE -> Icon.ADD_KEY;
+                        case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
+                        case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
+                    }));
         }
     }
 }

@@ -45,18 +45,16 @@ final class ChildRow extends ColumnsLine {
         name.setText(entry.name());
         name.setGraphic(entry.isDirectory() ? directory : key);
         value().setText(entry.glance());
-        ttl.setText(
-                entry.expiration()
-                        .map(end -> Durations.text(Duration.between(clock.instant(), end)))
-                        .orElse(""));
+        ttl.setText(entry.expiration()
+                .map(end -> Durations.text(Duration.between(clock.instant(), end)))
+                .orElse(""));
         modified.setText(entry.hasIndexes() ? Texts.number(entry.modifiedIndex()) : "");
-        setAccessibleText(
-                texts.get(
-                        "directory.row.accessible",
-                        texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
-                        entry.name(),
-                        entry.glance(),
-                        ttl.getText().isEmpty() ? "" : texts.get("tree.line.time", ttl.getText())));
+        setAccessibleText(texts.get(
+                "directory.row.accessible",
+                texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
+                entry.name(),
+                entry.glance(),
+                ttl.getText().isEmpty() ? "" : texts.get("tree.line.time", ttl.getText())));
     }
 
     Optional<TreeEntry> entry() {
@@ -68,8 +66,7 @@ final class ChildRow extends ColumnsLine {
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
             case INDEX -> place;
             case SELECTED -> isChosen;

@@ -73,8 +73,7 @@ final class ChildTable extends LineFlow<ChildRow> {
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return attribute == AccessibleAttribute.FOCUS_ITEM
                 ? cells().stream().filter(ChildRow::isChosen).findFirst().orElse(null)
                 : super.queryAccessibleAttribute(attribute, parameters);

@@ -58,9 +58,7 @@ public final class Children {
 
     /** The one at this place, the first at 0. */
     public TreeEntry get(int place) {
-        return place < directories.size()
-                ? directories.get(place)
-                : keys.get(place - directories.size());
+        return place < directories.size() ? directories.get(place) : keys.get(place - directories.size());
     }
 
     /** The one with this whole path. */

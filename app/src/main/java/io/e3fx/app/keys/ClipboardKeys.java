@@ -26,9 +26,8 @@ record ClipboardKeys(List<String> keys, TreeDrops.Kind kind) {
     Optional<String> target(TreeLine line) {
         String directory = directoryOf(line);
         boolean isInside = keys.stream().anyMatch(key -> KeyPaths.isAtOrBelow(directory, key));
-        boolean isHome =
-                kind == TreeDrops.Kind.MOVE
-                        && keys.stream().allMatch(key -> KeyPaths.parent(key).equals(directory));
+        boolean isHome = kind == TreeDrops.Kind.MOVE
+                && keys.stream().allMatch(key -> KeyPaths.parent(key).equals(directory));
         return keys.isEmpty() || isInside || isHome ? Optional.empty() : Optional.of(directory);
     }
 }

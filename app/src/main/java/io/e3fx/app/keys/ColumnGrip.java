@@ -45,12 +45,7 @@ final class ColumnGrip extends Region {
      * @param resize told the width that is wanted
      * @param fitting how wide the column has to be for its contents
      */
-    ColumnGrip(
-            Column column,
-            ColumnsLine names,
-            Consumer<Double> resize,
-            Supplier<Double> fitting,
-            Texts texts) {
+    ColumnGrip(Column column, ColumnsLine names, Consumer<Double> resize, Supplier<Double> fitting, Texts texts) {
         this.column = column;
         this.names = names;
         this.resize = resize;
@@ -61,8 +56,7 @@ final class ColumnGrip extends Region {
         setFocusTraversable(true);
         setCursor(Cursor.H_RESIZE);
         setAccessibleRole(AccessibleRole.SLIDER);
-        setAccessibleText(
-                texts.get("directory.column.width", texts.get("directory.column." + column)));
+        setAccessibleText(texts.get("directory.column.width", texts.get("directory.column." + column)));
         Tooltip.install(this, new Tooltip(texts.get("directory.column.resize")));
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
@@ -83,10 +77,7 @@ final class ColumnGrip extends Region {
     void follow(double height) {
         Region label = names.label(column);
         double gap = names.getSpacing() / 2;
-        double edge =
-                direction > 0
-                        ? label.getLayoutX() + label.getWidth() + gap
-                        : label.getLayoutX() - gap;
+        double edge = direction > 0 ? label.getLayoutX() + label.getWidth() + gap : label.getLayoutX() - gap;
         resizeRelocate(Math.rint(edge - WIDTH / 2), 0, WIDTH, height);
     }
 
@@ -135,8 +126,7 @@ final class ColumnGrip extends Region {
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
             case VALUE -> width();
             case MIN_VALUE -> ColumnWidths.LEAST;

@@ -33,13 +33,12 @@ final class ColumnHeader extends HBox {
         names.value().setText(texts.get("directory.column.VALUE"));
         for (Column column : Column.values()) {
             names.label(column).setText(texts.get("directory.column." + column));
-            ColumnGrip grip =
-                    new ColumnGrip(
-                            column,
-                            names,
-                            width -> columns.set(columns.get().with(column, width)),
-                            () -> fitting(column),
-                            texts);
+            ColumnGrip grip = new ColumnGrip(
+                    column,
+                    names,
+                    width -> columns.set(columns.get().with(column, width)),
+                    () -> fitting(column),
+                    texts);
             grips.add(grip);
         }
         names.getChildren().addAll(grips);
@@ -68,11 +67,10 @@ final class ColumnHeader extends HBox {
         if (table.cells().isEmpty()) {
             return;
         }
-        grips.reversed()
-                .forEach(grip -> {
-                    grip.fit();
-                    layout();
-                });
+        grips.reversed().forEach(grip -> {
+            grip.fit();
+            layout();
+        });
     }
 
     /** Gives the columns the widths of the style. */

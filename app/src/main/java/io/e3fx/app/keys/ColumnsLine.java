@@ -50,16 +50,9 @@ class ColumnsLine extends HBox {
         Text text = new Text(label.getText());
         text.setFont(label.getFont());
         Node graphic = label.getGraphic();
-        double beside =
-                graphic == null
-                        ? 0
-                        : graphic.getLayoutBounds().getWidth() + label.getGraphicTextGap();
+        double beside = graphic == null ? 0 : graphic.getLayoutBounds().getWidth() + label.getGraphicTextGap();
         return Math.ceil(
-                text.getLayoutBounds().getWidth()
-                        + beside
-                        + label.snappedLeftInset()
-                        + label.snappedRightInset()
-                        + 1);
+                text.getLayoutBounds().getWidth() + beside + label.snappedLeftInset() + label.snappedRightInset() + 1);
     }
 
     /** How wide it can be made without taking what values need. */
@@ -78,8 +71,7 @@ class ColumnsLine extends HBox {
         double preferred = name.prefWidth(-1);
         double styled = preferred + (shared - preferred - value.prefWidth(-1)) / 2;
         double wanted = columns.width(Column.NAME).orElse(styled);
-        double nameWidth =
-                Math.max(name.minWidth(-1), Math.min(wanted, shared - value.minWidth(-1)));
+        double nameWidth = Math.max(name.minWidth(-1), Math.min(wanted, shared - value.minWidth(-1)));
         double at = place(name, left, nameWidth);
         at = place(value, at, Math.max(0, shared - nameWidth));
         at = place(ttl, at, ttlWidth);

@@ -20,8 +20,7 @@ final class DirectoryContents {
     /** What is said instead of the children of a directory that was not read. */
     private final Map<String, TreeRow> remarks = new HashMap<>();
 
-    DirectoryContents(
-            String top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
+    DirectoryContents(String top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
         this.top = top;
         this.tree = tree;
         this.filtering = filtering;
@@ -62,8 +61,7 @@ final class DirectoryContents {
     TreeLines.Contents below(String directory) {
         Optional<Children> shown = shown(directory);
         if (remarks.containsKey(directory)) {
-            return new TreeLines.Contents(
-                    Children.none(), Optional.ofNullable(remarks.get(directory)));
+            return new TreeLines.Contents(Children.none(), Optional.ofNullable(remarks.get(directory)));
         }
         if (shown.isEmpty()) {
             return TreeLines.Contents.of(unknown(directory));
@@ -71,13 +69,11 @@ final class DirectoryContents {
         if (!shown.get().isEmpty()) {
             return TreeLines.Contents.of(shown.get());
         }
-        boolean isEmpty =
-                tree.get()
-                        .directory(directory)
-                        .map(loaded -> loaded.children().isEmpty())
-                        .orElse(true);
-        return TreeLines.Contents.of(
-                new TreeRow.Nothing(directory, isEmpty ? TreeRow.Reason.EMPTY : filteredReason()));
+        boolean isEmpty = tree.get()
+                .directory(directory)
+                .map(loaded -> loaded.children().isEmpty())
+                .orElse(true);
+        return TreeLines.Contents.of(new TreeRow.Nothing(directory, isEmpty ? TreeRow.Reason.EMPTY : filteredReason()));
     }
 
     private TreeRow.Reason filteredReason() {

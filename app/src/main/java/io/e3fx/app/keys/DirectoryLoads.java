@@ -54,10 +54,7 @@ final class DirectoryLoads {
     private final Set<String> overtaken = new HashSet<>();
 
     DirectoryLoads(
-            KeyAccess access,
-            Background background,
-            Consumer<String> progressed,
-            BiConsumer<String, Loaded> done) {
+            KeyAccess access, Background background, Consumer<String> progressed, BiConsumer<String, Loaded> done) {
         this.access = access;
         this.background = background;
         this.progressed = progressed;
@@ -112,9 +109,7 @@ final class DirectoryLoads {
             String directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
             running.put(directory, Subscription.EMPTY);
-            Subscription task =
-                    background.runInterruptibly(
-                            collector::read, loaded -> loaded(directory, loaded));
+            Subscription task = background.runInterruptibly(collector::read, loaded -> loaded(directory, loaded));
             running.computeIfPresent(directory, (_, _) -> task);
         }
     }
@@ -174,13 +169,11 @@ final class DirectoryLoads {
             if (now - lastNanos >= PROGRESS_NANOS) {
                 lastNanos = now;
                 Progress here = new Progress(entries.size(), bytes);
-                background
-                        .mailbox()
-                        .post(() -> {
-                            if (progress.replace(directory, here) != null) {
-                                progressed.accept(directory);
-                            }
-                        });
+                background.mailbox().post(() -> {
+                    if (progress.replace(directory, here) != null) {
+                        progressed.accept(directory);
+                    }
+                });
             }
         }
     }

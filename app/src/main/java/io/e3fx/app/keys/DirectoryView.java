@@ -71,23 +71,12 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         getStyleClass().add("editor");
         breadcrumb = new Breadcrumb(actions::open);
         HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
-        delete =
-                Nodes.iconButton(
-                        Icon.DELETE,
-                        texts.get("directory.delete"),
-                        () -> withShown(actions::delete),
-                        Styles.DANGER);
-        addKey =
-                Nodes.button(
-                        Icon.ADD_KEY,
-                        texts.get("directory.newKey"),
-                        () -> withShown(actions::newKey),
-                        Styles.ACCENT);
-        Button addDirectory =
-                Nodes.button(
-                        Icon.ADD_DIRECTORY,
-                        texts.get("directory.newDirectory"),
-                        () -> withShown(actions::newDirectory));
+        delete = Nodes.iconButton(
+                Icon.DELETE, texts.get("directory.delete"), () -> withShown(actions::delete), Styles.DANGER);
+        addKey = Nodes.button(
+                Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
+        Button addDirectory = Nodes.button(
+                Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
         HBox header = new HBox(breadcrumb, Nodes.spacer(), addDirectory, addKey, delete);
         header.getStyleClass().add("pane-header");
         header.setAlignment(Pos.CENTER_LEFT);
@@ -104,12 +93,11 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Ticking ticking = new Ticking(TICK, table::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
-        subscriptions.add(
-                model.subscribe((directories, _) -> {
-                    if (shown.filter(directories::contains).isPresent()) {
-                        refresh();
-                    }
-                }));
+        subscriptions.add(model.subscribe((directories, _) -> {
+            if (shown.filter(directories::contains).isPresent()) {
+                refresh();
+            }
+        }));
     }
 
     /** Shows this directory. */
@@ -153,10 +141,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());
         if (loaded.isPresent()) {
-            empty.say(
-                    Icon.DIRECTORY_OPEN,
-                    texts.get("directory.empty.title"),
-                    texts.get("directory.empty.sentence"));
+            empty.say(Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
         } else {
             empty.say(Icon.STARTING, texts.get("tree.loading"), "");
         }

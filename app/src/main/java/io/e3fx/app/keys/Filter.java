@@ -52,19 +52,16 @@ record Filter(String text) {
         // Backwards, so that what is in a directory is known before the directory itself.
         for (String directory : List.copyOf(tree.loadedDirectories()).reversed()) {
             Children all =
-                    tree.directory(directory)
-                            .map(KeyTree.Directory::children)
-                            .orElse(Children.none());
+                    tree.directory(directory).map(KeyTree.Directory::children).orElse(Children.none());
             boolean isInside = isInsideOfOneThatFits(directory);
-            Children shown =
-                    all.filter(entry -> {
-                        boolean fits = fits(entry.key());
-                        matches[0] += fits ? 1 : 0;
-                        boolean isUnread =
-                                entry.isDirectory() && tree.directory(entry.key()).isEmpty();
-                        unread[0] += isUnread ? 1 : 0;
-                        return fits || isInside || leading.contains(entry.key());
-                    });
+            Children shown = all.filter(entry -> {
+                boolean fits = fits(entry.key());
+                matches[0] += fits ? 1 : 0;
+                boolean isUnread =
+                        entry.isDirectory() && tree.directory(entry.key()).isEmpty();
+                unread[0] += isUnread ? 1 : 0;
+                return fits || isInside || leading.contains(entry.key());
+            });
             left.put(directory, shown);
             if (!isInside && !shown.isEmpty()) {
                 leading.add(directory);

@@ -60,17 +60,15 @@ final class Filtering {
         isRunning = true;
         Filter filter = wanted;
         KeyTree from = tree.get();
-        background.run(
-                () -> filter.leave(from),
-                left -> {
-                    isRunning = false;
-                    if (!wanted.isEmpty()) {
-                        result = Optional.of(new Result(filter, left));
-                        changed.run();
-                    }
-                    if (isDue) {
-                        run();
-                    }
-                });
+        background.run(() -> filter.leave(from), left -> {
+            isRunning = false;
+            if (!wanted.isEmpty()) {
+                result = Optional.of(new Result(filter, left));
+                changed.run();
+            }
+            if (isDue) {
+                run();
+            }
+        });
     }
 }

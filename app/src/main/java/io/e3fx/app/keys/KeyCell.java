@@ -121,9 +121,7 @@ final class KeyCell extends HBox {
         preview.setPrefWidth(0);
         preview.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(preview, Priority.ALWAYS);
-        cancel =
-                Nodes.iconButton(
-                        Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
+        cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
         cancel.setFocusTraversable(false);
         before.textTruncatedProperty().subscribe(this::showWhole);
         for (Node seldom : List.of(match, after, star, bell, draft, badge, cancel)) {
@@ -168,8 +166,10 @@ final class KeyCell extends HBox {
             case INDEX -> place;
             case SELECTED -> isChosen;
             case DISCLOSURE_LEVEL -> shown.map(TreeLine::depth).orElse(0);
-            case LEAF -> shown.filter(line -> line.state() != TreeLine.State.LEAF).isEmpty();
-            case EXPANDED -> shown.filter(line -> line.state() == TreeLine.State.OPEN).isPresent();
+            case LEAF ->
+                shown.filter(line -> line.state() != TreeLine.State.LEAF).isEmpty();
+            case EXPANDED ->
+                shown.filter(line -> line.state() == TreeLine.State.OPEN).isPresent();
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };
     }
@@ -219,32 +219,27 @@ final class KeyCell extends HBox {
         String end = row.count().isPresent() ? Texts.number(row.count().getAsInt()) : "";
         String time = "";
         if (entry.expiration().isPresent()) {
-            time =
-                    Durations.text(
-                            Duration.between(clock.instant(), entry.expiration().orElseThrow()));
+            time = Durations.text(
+                    Duration.between(clock.instant(), entry.expiration().orElseThrow()));
         }
         Optional<Filter.Span> span = host.filter().in(shownName);
         int from = span.map(Filter.Span::from).orElse(shownName.length());
         int to = span.map(Filter.Span::to).orElse(shownName.length());
-        showName(
-                shownName.substring(0, from),
-                shownName.substring(from, to),
-                shownName.substring(to));
+        showName(shownName.substring(0, from), shownName.substring(from, to), shownName.substring(to));
         preview.setText(entry.glance());
         badge.setText(time.isEmpty() ? end : time);
         Nodes.show(badge, !badge.getText().isEmpty());
-        setAccessibleText(
-                texts.get(
-                        "tree.line.accessible",
-                        texts.get(kind(now.state())),
-                        shownName,
-                        end.isEmpty() ? "" : texts.get("tree.line.count", end),
-                        time.isEmpty() ? "" : texts.get("tree.line.time", time),
-                        KeyPaths.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
-                        texts.get("tree.line.level", now.depth() + 1),
-                        host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
-                        host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
-                        host.isWatched(entry.key()) ? texts.get("tree.line.watched") : ""));
+        setAccessibleText(texts.get(
+                "tree.line.accessible",
+                texts.get(kind(now.state())),
+                shownName,
+                end.isEmpty() ? "" : texts.get("tree.line.count", end),
+                time.isEmpty() ? "" : texts.get("tree.line.time", time),
+                KeyPaths.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
+                texts.get("tree.line.level", now.depth() + 1),
+                host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
+                host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
+                host.isWatched(entry.key()) ? texts.get("tree.line.watched") : ""));
     }
 
     private static String kind(TreeLine.State state) {
@@ -256,28 +251,22 @@ final class KeyCell extends HBox {
     }
 
     private void showRemark(TreeRow row) {
-        String title =
-                switch (row) {
-                    case TreeRow.Loading loading when loading.bytes() > 0 ->
-                            texts.get(
-                                    "tree.loading.progress",
-                                    Texts.number(loading.children()),
-                                    loading.bytes() / 1e6);
-                    case TreeRow.Loading _ -> texts.get("tree.loading");
-                    case TreeRow.Nothing nothing ->
-                            switch (nothing.reason()) {
-                                case EMPTY -> texts.get("tree.empty");
-                                case FILTERED -> texts.get("tree.filtered");
-                                case FILTERED_SO_FAR -> texts.get("tree.filtered.soFar");
-                                case CANCELLED -> texts.get("tree.cancelled");
-                                case TOO_MANY ->
-                                        texts.get(
-                                                "tree.tooMany",
-                                                Texts.number(DirectoryLoads.MOST_CHILDREN));
-                            };
-                    case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
-                    case TreeRow.Node node -> node.entry().name();
+        String title = switch (row) {
+            case TreeRow.Loading loading
+            when loading.bytes() > 0 ->
+                texts.get("tree.loading.progress", Texts.number(loading.children()), loading.bytes() / 1e6);
+            case TreeRow.Loading _ -> texts.get("tree.loading");
+            case TreeRow.Nothing nothing ->
+                switch (nothing.reason()) {
+                    case EMPTY -> texts.get("tree.empty");
+                    case FILTERED -> texts.get("tree.filtered");
+                    case FILTERED_SO_FAR -> texts.get("tree.filtered.soFar");
+                    case CANCELLED -> texts.get("tree.cancelled");
+                    case TOO_MANY -> texts.get("tree.tooMany", Texts.number(DirectoryLoads.MOST_CHILDREN));
                 };
+            case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
+            case TreeRow.Node node -> node.entry().name();
+        };
         String rest = row instanceof TreeRow.Unreadable(String _, String problem) ? problem : "";
         showName(title, "", "");
         preview.setText(rest);
@@ -288,8 +277,9 @@ final class KeyCell extends HBox {
     private static Icon glyphOf(TreeLine now) {
         return switch (now.row()) {
             case TreeRow.Node node when node.entry().isHidden() -> Icon.HIDDEN;
-            case TreeRow.Node node when node.entry().isDirectory() ->
-                    now.state() == TreeLine.State.OPEN ? Icon.DIRECTORY_OPEN : Icon.DIRECTORY;
+            case TreeRow.Node node
+            when node.entry().isDirectory() ->
+                now.state() == TreeLine.State.OPEN ? Icon.DIRECTORY_OPEN : Icon.DIRECTORY;
             case TreeRow.Node _ -> Icon.KEY;
             case TreeRow.Loading _ -> Icon.STARTING;
             case TreeRow.Nothing _ -> Icon.INFO;
@@ -328,11 +318,9 @@ final class KeyCell extends HBox {
 
     private void showWhole(boolean isCut) {
         whole.ifPresent(tip -> Tooltip.uninstall(name, tip));
-        whole =
-                isCut
-                        ? Optional.of(
-                                new Tooltip(before.getText() + match.getText() + after.getText()))
-                        : Optional.empty();
+        whole = isCut
+                ? Optional.of(new Tooltip(before.getText() + match.getText() + after.getText()))
+                : Optional.empty();
         whole.ifPresent(tip -> Tooltip.install(name, tip));
     }
 
@@ -342,8 +330,7 @@ final class KeyCell extends HBox {
 
     private static boolean isOn(MouseEvent event, Region part) {
         return part.isVisible()
-                && part.localToScene(part.getLayoutBounds())
-                        .contains(event.getSceneX(), event.getSceneY());
+                && part.localToScene(part.getLayoutBounds()).contains(event.getSceneX(), event.getSceneY());
     }
 
     private void cancel() {

@@ -82,7 +82,8 @@ public final class KeyTree {
 
     /** The entry as its loaded parent shows it; absent for the root and for what was not loaded. */
     public Optional<TreeEntry> entry(String key) {
-        return directory(KeyPaths.parent(key)).flatMap(parent -> parent.children().find(key));
+        return directory(KeyPaths.parent(key))
+                .flatMap(parent -> parent.children().find(key));
     }
 
     /** Those of the keys and directories that are there, sorted by path; the root always is. */
@@ -115,15 +116,11 @@ public final class KeyTree {
     List<TreeEntry> expired(long beforeMillis, int most) {
         List<TreeEntry> expired = new ArrayList<>();
         for (Directory directory : directories.values()) {
-            directory
-                    .children()
-                    .forEachExpired(
-                            beforeMillis,
-                            entry -> {
-                                if (expired.size() < most) {
-                                    expired.add(entry);
-                                }
-                            });
+            directory.children().forEachExpired(beforeMillis, entry -> {
+                if (expired.size() < most) {
+                    expired.add(entry);
+                }
+            });
         }
         return expired;
     }
@@ -162,7 +159,9 @@ public final class KeyTree {
             return this;
         }
         Draft draft = new Draft(directories, keyCount);
-        draft.put(parent, new Directory(directory.etcdIndex(), directory.children().plus(entry)));
+        draft.put(
+                parent,
+                new Directory(directory.etcdIndex(), directory.children().plus(entry)));
         if (!entry.isDirectory()) {
             draft.forget(entry.key());
         }
@@ -225,11 +224,9 @@ public final class KeyTree {
     /** Whether an event that came after the index has told something else about the key or what is below it. */
     private boolean isOvertaken(String key, long etcdIndex) {
         return recent.stream()
-                .anyMatch(change ->
-                        change.modifiedIndex() > etcdIndex
-                                && (KeyPaths.isAtOrBelow(change.key(), key)
-                                        || (change.isRemoval()
-                                                && KeyPaths.isAtOrBelow(key, change.key()))));
+                .anyMatch(change -> change.modifiedIndex() > etcdIndex
+                        && (KeyPaths.isAtOrBelow(change.key(), key)
+                                || (change.isRemoval() && KeyPaths.isAtOrBelow(key, change.key()))));
     }
 
     /** A tree that is being changed. Confined to one method. */
@@ -265,9 +262,8 @@ public final class KeyTree {
             String child = slash < 0 ? key : key.substring(0, slash);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
-            boolean isNewer =
-                    present.map(entry -> entry.modifiedIndex() < change.modifiedIndex())
-                            .orElse(true);
+            boolean isNewer = present.map(entry -> entry.modifiedIndex() < change.modifiedIndex())
+                    .orElse(true);
             boolean isThereAlready = slash >= 0 && present.isPresent();
             boolean isGoneAlready = change.isRemoval() && (slash >= 0 || present.isEmpty());
             if (isThereAlready || isGoneAlready || !isNewer) {
@@ -302,13 +298,12 @@ public final class KeyTree {
             }
             for (String path : List.copyOf(below(key))) {
                 boolean isChild = KeyPaths.parent(path).equals(key);
-                boolean isKnown =
-                        KeyPaths.isHidden(path)
-                                || directory
-                                        .children()
-                                        .find(path)
-                                        .filter(TreeEntry::isDirectory)
-                                        .isPresent();
+                boolean isKnown = KeyPaths.isHidden(path)
+                        || directory
+                                .children()
+                                .find(path)
+                                .filter(TreeEntry::isDirectory)
+                                .isPresent();
                 if (isChild && !isKnown) {
                     forget(path);
                 }

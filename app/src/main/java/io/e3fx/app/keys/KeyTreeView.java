@@ -51,8 +51,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list = new LinesPane(() -> new KeyCell(texts, clock, new Cells()));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
-        list.addEventFilter(
-                KeyEvent.KEY_PRESSED, new TreeKeys(model, list::inSight, this::openKey)::pressed);
+        list.addEventFilter(KeyEvent.KEY_PRESSED, new TreeKeys(model, list::inSight, this::openKey)::pressed);
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
@@ -66,37 +65,32 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     /** Lets keys be dragged in the tree, and files into it. */
     public void setDrops(TreeDrops drops) {
-        drag =
-                Optional.of(
-                        new TreeDrag(model, drops, list::lineAt, this::markTarget, list::scrollBy));
+        drag = Optional.of(new TreeDrag(model, drops, list::lineAt, this::markTarget, list::scrollBy));
         drag.get().install(list);
     }
 
     /** Marks the keys into which something is typed and not saved. */
     public void setDrafts(ObservableValue<Set<String>> keys) {
-        subscriptions.add(
-                keys.subscribe(now -> {
-                    drafts = now;
-                    list.refresh();
-                }));
+        subscriptions.add(keys.subscribe(now -> {
+            drafts = now;
+            list.refresh();
+        }));
     }
 
     /** Marks the keys and directories that a person comes back to. */
     public void setBookmarks(ObservableValue<List<String>> keys) {
-        subscriptions.add(
-                keys.subscribe(now -> {
-                    bookmarks = Set.copyOf(now);
-                    list.refresh();
-                }));
+        subscriptions.add(keys.subscribe(now -> {
+            bookmarks = Set.copyOf(now);
+            list.refresh();
+        }));
     }
 
     /** Marks the keys and directories of which a person is told when somebody else changes them. */
     public void setWatched(ObservableValue<List<String>> keys) {
-        subscriptions.add(
-                keys.subscribe(now -> {
-                    watched = Set.copyOf(now);
-                    list.refresh();
-                }));
+        subscriptions.add(keys.subscribe(now -> {
+            watched = Set.copyOf(now);
+            list.refresh();
+        }));
     }
 
     /** What is dragged. */
@@ -141,14 +135,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
         long end = clock.millis() + FLASH_MILLIS;
         for (KeyCell cell : list.cells()) {
-            cell.line()
-                    .map(TreeLine::id)
-                    .filter(keys::contains)
-                    .ifPresent(id -> {
-                        flashing.put(id, end);
-                        flashes.play();
-                        cell.refresh();
-                    });
+            cell.line().map(TreeLine::id).filter(keys::contains).ifPresent(id -> {
+                flashing.put(id, end);
+                flashes.play();
+                cell.refresh();
+            });
         }
     }
 
@@ -200,9 +191,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public void clicked(TreeLine line, MouseEvent click) {
             boolean isPlain =
-                    click.getButton() == MouseButton.PRIMARY
-                            && !click.isShiftDown()
-                            && !click.isShortcutDown();
+                    click.getButton() == MouseButton.PRIMARY && !click.isShiftDown() && !click.isShortcutDown();
             if (!isPlain) {
                 return;
             }

@@ -52,10 +52,8 @@ public final class KeyTreeViewModel {
     private final Rereads rereads;
     private final Filtering filtering;
     private final DirectoryContents contents;
-    private final ReadOnlyObjectWrapper<KeyTree> tree =
-            new ReadOnlyObjectWrapper<>(KeyTree.empty());
-    private final ReadOnlyObjectWrapper<TreeLines> lines =
-            new ReadOnlyObjectWrapper<>(TreeLines.none());
+    private final ReadOnlyObjectWrapper<KeyTree> tree = new ReadOnlyObjectWrapper<>(KeyTree.empty());
+    private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
     private final TreeSelection choosing = new TreeSelection();
     private final StringProperty filter = new SimpleStringProperty("");
     private final ExpandedDirectories expanded = new ExpandedDirectories();
@@ -73,21 +71,11 @@ public final class KeyTreeViewModel {
      * @param top the directory that it shows with all below
      * @param sentences says a problem in words
      */
-    public KeyTreeViewModel(
-            String top,
-            KeyAccess access,
-            Background background,
-            Function<Problem, String> sentences) {
+    public KeyTreeViewModel(String top, KeyAccess access, Background background, Function<Problem, String> sentences) {
         this.top = top;
         this.sentences = sentences;
         loads = new DirectoryLoads(access, background, _ -> showLines(), this::loaded);
-        rereads =
-                new Rereads(
-                        access,
-                        background,
-                        tree::get,
-                        this::reread,
-                        directory -> loads.later(Set.of(directory)));
+        rereads = new Rereads(access, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
         filtering = new Filtering(background, tree::get, this::filtered);
         contents = new DirectoryContents(top, tree::get, filtering, loads);
         filter.subscribe(filtering::set);
@@ -141,15 +129,15 @@ public final class KeyTreeViewModel {
 
     /** Whether there is a directory of this name, as far as is known. */
     public boolean isDirectory(String path) {
-        return path.equals(top) || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
+        return path.equals(top)
+                || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
 
     /** The directory of this path as the tree knows it; absent when there is none, or it is not known yet. */
     public Optional<KeyNode> knownDirectory(String path) {
-        Optional<TreeEntry> entry =
-                path.equals(top)
-                        ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
-                        : tree.get().entry(path);
+        Optional<TreeEntry> entry = path.equals(top)
+                ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
+                : tree.get().entry(path);
         return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
     }
 
@@ -191,8 +179,7 @@ public final class KeyTreeViewModel {
     void retry(TreeRow remark) {
         switch (remark) {
             case TreeRow.Unreadable unreadable -> reload(unreadable.path());
-            case TreeRow.Nothing nothing when nothing.reason() == TreeRow.Reason.CANCELLED ->
-                    reload(nothing.path());
+            case TreeRow.Nothing nothing when nothing.reason() == TreeRow.Reason.CANCELLED -> reload(nothing.path());
             case TreeRow.Nothing _, TreeRow.Loading _, TreeRow.Node _ -> {}
         }
     }
@@ -217,9 +204,8 @@ public final class KeyTreeViewModel {
 
     /** Reads a directory if it was not read before, without opening it. */
     public void ensureLoaded(String directory) {
-        boolean isKnown =
-                tree.get().directory(directory).isPresent()
-                        || loads.progress(directory).isPresent();
+        boolean isKnown = tree.get().directory(directory).isPresent()
+                || loads.progress(directory).isPresent();
         if (!isKnown) {
             reload(directory);
         }
@@ -329,32 +315,26 @@ public final class KeyTreeViewModel {
         }
         expanded.closeGone(
                 directory,
-                tree.get()
-                        .directory(directory)
-                        .map(KeyTree.Directory::children)
-                        .orElse(Children.none()));
+                tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()));
     }
 
     private void loaded(String directory, DirectoryLoads.Loaded loaded) {
         contents.forgetRemark(directory);
         switch (loaded.result()) {
-            case ReadResult.Found _ when loaded.isTooMany() ->
-                    contents.remark(
-                            directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-            case ReadResult.Found found when found.node().isDirectory() -> {
+            case ReadResult.Found _
+            when loaded.isTooMany() ->
+                contents.remark(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+            case ReadResult.Found found
+            when found.node().isDirectory() -> {
                 tree.set(tree.get().loaded(directory, loaded.children(), found.etcdIndex()));
                 closeGone(directory);
                 rereads.directoryLoaded(directory);
             }
-            case ReadResult.Found found ->
-                    tree.set(tree.get().reread(TreeEntry.of(found.node()), found.etcdIndex()));
-            case ReadResult.Missing missing ->
-                    tree.set(tree.get().missing(directory, missing.etcdIndex()));
+            case ReadResult.Found found -> tree.set(tree.get().reread(TreeEntry.of(found.node()), found.etcdIndex()));
+            case ReadResult.Missing missing -> tree.set(tree.get().missing(directory, missing.etcdIndex()));
             case ReadResult.Failed failed -> {
                 if (tree.get().directory(directory).isEmpty()) {
-                    contents.remark(
-                            directory,
-                            new TreeRow.Unreadable(directory, sentences.apply(failed.problem())));
+                    contents.remark(directory, new TreeRow.Unreadable(directory, sentences.apply(failed.problem())));
                 }
             }
         }
@@ -366,8 +346,7 @@ public final class KeyTreeViewModel {
     private void reread(String key, ReadResult result) {
         KeyTree before = tree.get();
         switch (result) {
-            case ReadResult.Found found ->
-                    tree.set(before.reread(TreeEntry.of(found.node()), found.etcdIndex()));
+            case ReadResult.Found found -> tree.set(before.reread(TreeEntry.of(found.node()), found.etcdIndex()));
             case ReadResult.Missing missing -> tree.set(before.missing(key, missing.etcdIndex()));
             case ReadResult.Failed _ -> {}
         }
@@ -377,13 +356,12 @@ public final class KeyTreeViewModel {
     }
 
     private void filtered() {
-        expanded.openForFilter(
-                filtering
-                        .result()
-                        .map(Filtering.Result::left)
-                        .filter(left -> left.matches() <= MOST_OPENED_MATCHES)
-                        .map(Filter.Left::leading)
-                        .orElse(Set.of()));
+        expanded.openForFilter(filtering
+                .result()
+                .map(Filtering.Result::left)
+                .filter(left -> left.matches() <= MOST_OPENED_MATCHES)
+                .map(Filter.Left::leading)
+                .orElse(Set.of()));
         showLines();
     }
 
@@ -394,7 +372,6 @@ public final class KeyTreeViewModel {
     }
 
     private void showLines() {
-        lines.set(
-                TreeLines.of(tree.get(), top, expanded.isOpen(top), contents::below, expanded::in));
+        lines.set(TreeLines.of(tree.get(), top, expanded.isOpen(top), contents::below, expanded::in));
     }
 }

@@ -84,15 +84,14 @@ public final class LinesPane extends LineFlow<KeyCell> {
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
             case MULTIPLE_SELECTION -> true;
             case ROW_AT_INDEX ->
-                    cells().stream()
-                            .filter(cell -> Objects.equals(parameters[0], cell.place()))
-                            .findFirst()
-                            .orElse(null);
+                cells().stream()
+                        .filter(cell -> Objects.equals(parameters[0], cell.place()))
+                        .findFirst()
+                        .orElse(null);
             case FOCUS_ITEM -> cursorCell().orElse(null);
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };
@@ -103,12 +102,10 @@ public final class LinesPane extends LineFlow<KeyCell> {
     }
 
     private void showMenu(ContextMenuEvent request) {
-        Optional<Bounds> cursor =
-                cursorCell().map(cell -> cell.localToScreen(cell.getLayoutBounds()));
+        Optional<Bounds> cursor = cursorCell().map(cell -> cell.localToScreen(cell.getLayoutBounds()));
         if (request.isKeyboardTrigger() && cursor.isPresent()) {
-            menu.ifPresent(shown ->
-                    shown.show(
-                            this, cursor.get().getMinX() + lineHeight(), cursor.get().getMaxY()));
+            menu.ifPresent(shown -> shown.show(
+                    this, cursor.get().getMinX() + lineHeight(), cursor.get().getMaxY()));
         } else {
             menu.ifPresent(shown -> shown.show(this, request.getScreenX(), request.getScreenY()));
         }

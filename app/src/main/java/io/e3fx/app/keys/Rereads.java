@@ -102,11 +102,10 @@ final class Rereads {
 
     private void readHidden() {
         for (String directory : tree.get().loadedDirectories()) {
-            int size =
-                    tree.get()
-                            .directory(directory)
-                            .map(loaded -> loaded.children().size())
-                            .orElse(0);
+            int size = tree.get()
+                    .directory(directory)
+                    .map(loaded -> loaded.children().size())
+                    .orElse(0);
             if (KeyPaths.isInHidden(directory) && size <= LARGEST_HIDDEN) {
                 readDirectory.accept(directory);
             }
@@ -129,8 +128,7 @@ final class Rereads {
                 return;
             }
             for (String key : keys) {
-                if (running.size() < MOST_AT_ONCE
-                        && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
+                if (running.size() < MOST_AT_ONCE && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
                     read(key);
                 }
             }
@@ -147,17 +145,15 @@ final class Rereads {
         if (!running.add(key)) {
             return;
         }
-        background.run(
-                () -> access.read(key),
-                result -> {
-                    running.remove(key);
-                    if (result instanceof ReadResult.Missing) {
-                        hidden.remove(key);
-                    }
-                    if (isRenewed(key, result)) {
-                        nextTimes.remove(key);
-                    }
-                    done.accept(key, result);
-                });
+        background.run(() -> access.read(key), result -> {
+            running.remove(key);
+            if (result instanceof ReadResult.Missing) {
+                hidden.remove(key);
+            }
+            if (isRenewed(key, result)) {
+                nextTimes.remove(key);
+            }
+            done.accept(key, result);
+        });
     }
 }

@@ -13,8 +13,7 @@ import java.util.Set;
  * @param keys the chosen keys and directories
  * @param leftOut how many were to be chosen too, but are not because they would have been too many
  */
-public record Selection(
-        Optional<String> cursor, Optional<String> anchor, Set<String> keys, int leftOut) {
+public record Selection(Optional<String> cursor, Optional<String> anchor, Set<String> keys, int leftOut) {
 
     /** As many as a plan takes, and chosen without a stall: with more it is their directory that is meant. */
     static final int MOST_KEYS = 10_000;

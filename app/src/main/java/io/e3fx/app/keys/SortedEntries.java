@@ -231,8 +231,7 @@ final class SortedEntries {
         Piece[] next = new Piece[pieces.length - 1 + by.length];
         System.arraycopy(pieces, 0, next, 0, replaced);
         System.arraycopy(by, 0, next, replaced, by.length);
-        System.arraycopy(
-                pieces, replaced + 1, next, replaced + by.length, pieces.length - replaced - 1);
+        System.arraycopy(pieces, replaced + 1, next, replaced + by.length, pieces.length - replaced - 1);
         return new SortedEntries(next);
     }
 }

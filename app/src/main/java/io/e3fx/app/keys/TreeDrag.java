@@ -73,14 +73,12 @@ final class TreeDrag {
     }
 
     void install(Region list) {
-        list.addEventFilter(
-                MouseEvent.MOUSE_PRESSED,
-                press -> {
-                    TreeLine line = lineAt.apply(press.getY());
-                    pressed = line.isNode() ? Optional.of(line.id()) : Optional.empty();
-                    isPrimary = press.getButton() == MouseButton.PRIMARY;
-                    isPrepared = false;
-                });
+        list.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            TreeLine line = lineAt.apply(press.getY());
+            pressed = line.isNode() ? Optional.of(line.id()) : Optional.empty();
+            isPrimary = press.getButton() == MouseButton.PRIMARY;
+            isPrepared = false;
+        });
         list.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::hold);
         list.addEventHandler(MouseEvent.DRAG_DETECTED, drag -> begin(list, drag));
         list.setOnDragOver(drag -> over(list, drag));
@@ -177,8 +175,7 @@ final class TreeDrag {
             drag.acceptTransferModes(isMove ? TransferMode.MOVE : TransferMode.COPY);
         }
         mark.accept(target);
-        springOver(
-                line.state() == TreeLine.State.CLOSED ? Optional.of(line.id()) : Optional.empty());
+        springOver(line.state() == TreeLine.State.CLOSED ? Optional.of(line.id()) : Optional.empty());
         scrollNear(drag.getY(), list.getHeight());
         drag.consume();
     }

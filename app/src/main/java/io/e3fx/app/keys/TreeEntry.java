@@ -50,14 +50,7 @@ public record TreeEntry(
             throw new IllegalStateException(key + " is a key, of which only a part is known");
         }
         return new KeyNode(
-                key,
-                Optional.empty(),
-                true,
-                expiration,
-                Optional.empty(),
-                List.of(),
-                modifiedIndex,
-                createdIndex);
+                key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modifiedIndex, createdIndex);
     }
 
     /** Whether they mean anything: a directory of the v3 API is there with its keys, and has no revision of its own. */

@@ -74,10 +74,7 @@ final class TreeKeys {
         int there = Math.clamp(place, 0, model.linesProperty().get().size() - 1);
         lastPlace = there;
         model.choose(
-                line(there).id(),
-                press.isShiftDown()
-                        ? KeyTreeViewModel.Choice.EXTEND
-                        : KeyTreeViewModel.Choice.ONLY);
+                line(there).id(), press.isShiftDown() ? KeyTreeViewModel.Choice.EXTEND : KeyTreeViewModel.Choice.ONLY);
         return true;
     }
 

@@ -80,10 +80,7 @@ public final class TreeLines {
             boolean isTopOpen,
             Function<String, Contents> contents,
             Function<String, Collection<String>> openIn) {
-        return new TreeLines(
-                tree,
-                top,
-                isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
+        return new TreeLines(tree, top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
     }
 
     /** How many there are. */
@@ -182,10 +179,9 @@ public final class TreeLines {
     }
 
     private TreeLine line(TreeEntry entry, int depth, boolean isOpen) {
-        OptionalInt count =
-                tree.directory(entry.key())
-                        .map(directory -> OptionalInt.of(directory.children().size()))
-                        .orElse(OptionalInt.empty());
+        OptionalInt count = tree.directory(entry.key())
+                .map(directory -> OptionalInt.of(directory.children().size()))
+                .orElse(OptionalInt.empty());
         TreeLine.State state = TreeLine.State.LEAF;
         if (entry.isDirectory()) {
             state = isOpen ? TreeLine.State.OPEN : TreeLine.State.CLOSED;

@@ -9,10 +9,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** What is chosen in the tree, and which of it is shown beside. Confined to the FX thread. */
 final class TreeSelection {
 
-    private final ReadOnlyObjectWrapper<Selection> selection =
-            new ReadOnlyObjectWrapper<>(Selection.none());
-    private final ReadOnlyObjectWrapper<Optional<String>> selected =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
+    private final ReadOnlyObjectWrapper<Optional<String>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
     /** The path that was chosen last. */
     ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
@@ -33,13 +31,11 @@ final class TreeSelection {
     /** Chooses a visible line, or just stands on it when it is a remark. */
     void choose(String id, Choice how, TreeLines lines) {
         Selection before = selection.get();
-        Selection next =
-                switch (how) {
-                    case EXTEND -> before.extendedTo(id, lines);
-                    case ONLY -> TreeRow.isRemark(id) ? before.withCursor(id) : Selection.only(id);
-                    case TOGGLE ->
-                            TreeRow.isRemark(id) ? before.withCursor(id) : before.toggled(id);
-                };
+        Selection next = switch (how) {
+            case EXTEND -> before.extendedTo(id, lines);
+            case ONLY -> TreeRow.isRemark(id) ? before.withCursor(id) : Selection.only(id);
+            case TOGGLE -> TreeRow.isRemark(id) ? before.withCursor(id) : before.toggled(id);
+        };
         if (next.contains(id)) {
             selected.set(Optional.of(id));
         }
@@ -64,14 +60,11 @@ final class TreeSelection {
 
     /** After a directory was closed the cursor does not stand on what is no longer seen. */
     void closed(String directory) {
-        boolean isCursorBelow =
-                selection
-                        .get()
-                        .cursor()
-                        .filter(cursor ->
-                                !cursor.equals(directory)
-                                        && KeyPaths.isAtOrBelow(cursor, directory))
-                        .isPresent();
+        boolean isCursorBelow = selection
+                .get()
+                .cursor()
+                .filter(cursor -> !cursor.equals(directory) && KeyPaths.isAtOrBelow(cursor, directory))
+                .isPresent();
         if (isCursorBelow) {
             select(Optional.of(directory));
         }

@@ -59,13 +59,9 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         subscriptions.add(view::close);
         subscriptions.add(leases::close);
         subscriptions.add(page.safeguard().readOnlyProperty().subscribe(view::setReadOnly));
-        subscriptions.add(
-                leases.keptProperty()
-                        .subscribe(kept ->
-                                title.set(
-                                        kept.isEmpty()
-                                                ? page.text("leases.title")
-                                                : page.text("leases.title.kept", kept.size()))));
+        subscriptions.add(leases.keptProperty()
+                .subscribe(kept -> title.set(
+                        kept.isEmpty() ? page.text("leases.title") : page.text("leases.title.kept", kept.size()))));
     }
 
     @Override
@@ -97,10 +93,7 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
                             page.context().texts(),
                             () -> {
                                 if (lease.keyCount() > 1) {
-                                    page.safeguard()
-                                            .sure(
-                                                    page.text("revoke.title", lease.name()),
-                                                    () -> end(lease));
+                                    page.safeguard().sure(page.text("revoke.title", lease.name()), () -> end(lease));
                                 } else {
                                     end(lease);
                                 }
@@ -115,22 +108,20 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
 
     private void revoked(Lease lease, Result<Optional<Lease>> result) {
         switch (result) {
-            case Result.Done<Optional<Lease>>(Optional<Lease> other) when other.isPresent() ->
-                    ask(other.get(), "revoke.changed");
+            case Result.Done<Optional<Lease>>(Optional<Lease> other)
+            when other.isPresent() -> ask(other.get(), "revoke.changed");
             case Result.Done<Optional<Lease>> _ ->
-                    page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount()));
+                page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount()));
             case Result.Failed<Optional<Lease>>(Problem why) ->
-                    page.host().warn(page.context().sentences().apply(why));
+                page.host().warn(page.context().sentences().apply(why));
         }
     }
 
     private void ended(long id, Optional<Problem> why) {
         page.host()
-                .warn(
-                        page.text(
-                                "leases.ended",
-                                Lease.name(id),
-                                why.map(page.context().sentences())
-                                        .orElseGet(() -> page.text("leases.ended.gone"))));
+                .warn(page.text(
+                        "leases.ended",
+                        Lease.name(id),
+                        why.map(page.context().sentences()).orElseGet(() -> page.text("leases.ended.gone"))));
     }
 }

@@ -87,17 +87,9 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keep.setId("leases-keep");
         keep.setTooltip(new Tooltip(texts.get("leases.keep.tooltip")));
         keep.setOnAction(_ -> chosen().ifPresent(this::toggle));
-        copy =
-                Nodes.button(
-                        Icon.COPY,
-                        texts.get("leases.copy"),
-                        () -> chosen().ifPresent(actions::copy));
+        copy = Nodes.button(Icon.COPY, texts.get("leases.copy"), () -> chosen().ifPresent(actions::copy));
         copy.setId("leases-copy");
-        revoke =
-                Nodes.button(
-                        Icon.DELETE,
-                        texts.get("leases.revoke"),
-                        () -> chosen().ifPresent(actions::revoke));
+        revoke = Nodes.button(Icon.DELETE, texts.get("leases.revoke"), () -> chosen().ifPresent(actions::revoke));
         revoke.setId("leases-revoke");
         buildTable();
         buildKeys();
@@ -109,15 +101,13 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         setBottom(remark);
         Ticking ticking = new Ticking(TICK, model::tick);
         subscriptions.add(ticking::stop);
-        subscriptions.add(
-                sceneProperty()
-                        .subscribe(scene -> {
-                            if (scene == null) {
-                                ticking.stop();
-                            } else {
-                                ticking.play();
-                            }
-                        }));
+        subscriptions.add(sceneProperty().subscribe(scene -> {
+            if (scene == null) {
+                ticking.stop();
+            } else {
+                ticking.play();
+            }
+        }));
         subscriptions.add(model.listedProperty().subscribe(_ -> show()));
         subscriptions.add(model.problemProperty().subscribe(_ -> show()));
         subscriptions.add(model.chosenProperty().subscribe(_ -> show()));
@@ -164,19 +154,15 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         table.getStyleClass().add(Styles.DENSE);
         table.getColumns().add(column("id", 190, lease -> constant(lease.name())));
         table.getColumns().add(column("left", 130, this::timeLeft));
-        table.getColumns()
-                .add(column("granted", 110, lease -> constant(Durations.text(lease.granted()))));
-        table.getColumns()
-                .add(column("keys", 80, lease -> constant(Texts.number(lease.keyCount()))));
+        table.getColumns().add(column("granted", 110, lease -> constant(Durations.text(lease.granted()))));
+        table.getColumns().add(column("keys", 80, lease -> constant(Texts.number(lease.keyCount()))));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.setPlaceholder(empty);
-        table.getSelectionModel()
-                .selectedItemProperty()
-                .subscribe(lease -> {
-                    if (!isShowing && lease != null) {
-                        model.choose(lease.id());
-                    }
-                });
+        table.getSelectionModel().selectedItemProperty().subscribe(lease -> {
+            if (!isShowing && lease != null) {
+                model.choose(lease.id());
+            }
+        });
     }
 
     private TableColumn<Lease, String> column(
@@ -195,12 +181,9 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
 
     private ObservableValue<String> timeLeft(Lease lease) {
         return Bindings.createStringBinding(
-                () ->
-                        model.keptProperty().get().contains(lease.id())
-                                ? texts.get("leases.kept")
-                                : Durations.text(
-                                        Duration.between(
-                                                model.nowProperty().get(), lease.expiration())),
+                () -> model.keptProperty().get().contains(lease.id())
+                        ? texts.get("leases.kept")
+                        : Durations.text(Duration.between(model.nowProperty().get(), lease.expiration())),
                 model.nowProperty(),
                 model.keptProperty());
     }
@@ -212,8 +195,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keys.setCellFactory(_ -> new KeyCell());
         keys.setOnKeyPressed(press -> {
             if (press.getCode() == KeyCode.ENTER) {
-                Optional.ofNullable(keys.getSelectionModel().getSelectedItem())
-                        .ifPresent(actions::reveal);
+                Optional.ofNullable(keys.getSelectionModel().getSelectedItem()).ifPresent(actions::reveal);
                 press.consume();
             }
         });
@@ -255,10 +237,9 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         if (!leases.equals(table.getItems())) {
             table.getItems().setAll(leases);
         }
-        Optional<Lease> chosen =
-                model.chosenProperty()
-                        .get()
-                        .flatMap(id -> leases.stream().filter(one -> one.id() == id).findFirst());
+        Optional<Lease> chosen = model.chosenProperty()
+                .get()
+                .flatMap(id -> leases.stream().filter(one -> one.id() == id).findFirst());
         if (!chosen.equals(chosen())) {
             table.getSelectionModel().clearSelection();
             chosen.ifPresent(table.getSelectionModel()::select);
@@ -282,8 +263,8 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keep.setDisable(isReadOnly || lease.isEmpty());
         copy.setDisable(lease.isEmpty());
         revoke.setDisable(isReadOnly || lease.isEmpty());
-        keep.setSelected(
-                lease.filter(one -> model.keptProperty().get().contains(one.id())).isPresent());
+        keep.setSelected(lease.filter(one -> model.keptProperty().get().contains(one.id()))
+                .isPresent());
     }
 
     private void showRemark() {
@@ -294,16 +275,11 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
                 Icon.CLOCK,
                 texts.get(listed.isPresent() ? "leases.none.title" : "leases.title"),
                 why.map(this::sentence)
-                        .orElse(
-                                texts.get(
-                                        listed.isPresent()
-                                                ? "leases.none.sentence"
-                                                : "tree.loading")));
+                        .orElse(texts.get(listed.isPresent() ? "leases.none.sentence" : "tree.loading")));
         boolean isEmpty = table.getItems().isEmpty();
-        remark.setText(
-                why.filter(_ -> !isEmpty)
-                        .map(this::sentence)
-                        .orElse(leftOut > 0 ? texts.get("leases.leftOut", leftOut) : ""));
+        remark.setText(why.filter(_ -> !isEmpty)
+                .map(this::sentence)
+                .orElse(leftOut > 0 ? texts.get("leases.leftOut", leftOut) : ""));
         Nodes.show(remark, !remark.getText().isEmpty());
     }
 

@@ -39,10 +39,8 @@ public final class LeasesViewModel implements AutoCloseable {
     private final Latest reading;
     private final ReadOnlyObjectWrapper<Optional<ClusterLeases.Listed>> listed =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<Problem>> problem =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<Long>> chosen =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Long>> chosen = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Set<Long>> kept = new ReadOnlyObjectWrapper<>(Set.of());
     private final ReadOnlyObjectWrapper<Instant> now;
     private final Map<Long, Subscription> renewals = new HashMap<>();
@@ -112,28 +110,21 @@ public final class LeasesViewModel implements AutoCloseable {
      * @param done told its ID, or why there is none
      */
     public void grant(Duration time, Consumer<? super Result<Long>> done) {
-        var _ =
-                background.runInterruptibly(
-                        () -> leases.grant(time),
-                        result -> {
-                            if (result instanceof Result.Done<Long>(Long id)) {
-                                choose(id);
-                            }
-                            done.accept(result);
-                        });
+        var _ = background.runInterruptibly(() -> leases.grant(time), result -> {
+            if (result instanceof Result.Done<Long>(Long id)) {
+                choose(id);
+            }
+            done.accept(result);
+        });
     }
 
     /** Renews a lease in time, until {@link #release} or {@link #close()}. */
     public void keepAlive(long id) {
         if (!renewals.containsKey(id)) {
-            renewals.put(
-                    id,
-                    background.runInterruptibly(
-                            () -> leases.keepAlive(id),
-                            why -> {
-                                release(id);
-                                ended.accept(id, why);
-                            }));
+            renewals.put(id, background.runInterruptibly(() -> leases.keepAlive(id), why -> {
+                release(id);
+                ended.accept(id, why);
+            }));
             kept.set(Set.copyOf(renewals.keySet()));
         }
     }
@@ -156,19 +147,14 @@ public final class LeasesViewModel implements AutoCloseable {
     public void revoke(Lease shown, Consumer<? super Result<Optional<Lease>>> done) {
         boolean wasKept = kept.get().contains(shown.id());
         release(shown.id());
-        var _ =
-                background.runInterruptibly(
-                        () -> leases.revoke(shown),
-                        result -> {
-                            boolean isRevoked =
-                                    result instanceof Result.Done<Optional<Lease>>(var other)
-                                            && other.isEmpty();
-                            if (wasKept && !isRevoked) {
-                                keepAlive(shown.id());
-                            }
-                            read();
-                            done.accept(result);
-                        });
+        var _ = background.runInterruptibly(() -> leases.revoke(shown), result -> {
+            boolean isRevoked = result instanceof Result.Done<Optional<Lease>>(var other) && other.isEmpty();
+            if (wasKept && !isRevoked) {
+                keepAlive(shown.id());
+            }
+            read();
+            done.accept(result);
+        });
     }
 
     @Override
@@ -204,12 +190,11 @@ public final class LeasesViewModel implements AutoCloseable {
     /** What is about to end is soon looked at again: it may be renewed. */
     private Duration pause(Instant end, Duration taken) {
         Duration rest = max(SHORTEST_PAUSE, taken.multipliedBy(REST));
-        Duration soonest =
-                leases().stream()
-                        .map(lease -> Duration.between(end, lease.expiration()).dividedBy(2))
-                        .min(Duration::compareTo)
-                        .filter(left -> left.compareTo(LONGEST_PAUSE) < 0)
-                        .orElse(LONGEST_PAUSE);
+        Duration soonest = leases().stream()
+                .map(lease -> Duration.between(end, lease.expiration()).dividedBy(2))
+                .min(Duration::compareTo)
+                .filter(left -> left.compareTo(LONGEST_PAUSE) < 0)
+                .orElse(LONGEST_PAUSE);
         return max(rest, soonest);
     }
 

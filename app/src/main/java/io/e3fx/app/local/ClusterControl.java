@@ -54,8 +54,7 @@ public interface ClusterControl {
      * @param prepared is told the members when folder and ports are settled
      * @param events is told each step
      */
-    Outcome start(
-            int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
+    Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
 
     /**
      * Takes over members that were left running, and starts none.

@@ -17,9 +17,7 @@ public record ClusterTexts(Texts texts) {
 
     /** Why it cannot do what was asked; rare reasons have the words of the command line. */
     String sentence(ClusterException failure) {
-        return failure.refusal()
-                .map(this::sentence)
-                .orElseGet(() -> String.valueOf(failure.getMessage()));
+        return failure.refusal().map(this::sentence).orElseGet(() -> String.valueOf(failure.getMessage()));
     }
 
     private String sentence(Refusal refusal) {
@@ -29,12 +27,12 @@ public record ClusterTexts(Texts texts) {
     /** Why a member's process ended by itself or could not be started; absent when it was killed. */
     Optional<String> sentence(MemberLayout member, NodeStatus.Failed failed) {
         if (failed.obstacle().isPresent()) {
-            return Optional.of(
-                    texts.get(
-                            "local.notStarted", member.name(), sentence(failed.obstacle().get())));
+            return Optional.of(texts.get(
+                    "local.notStarted",
+                    member.name(),
+                    sentence(failed.obstacle().get())));
         }
-        return failed.lastWords()
-                .map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
+        return failed.lastWords().map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
     }
 
     /** Says that too few members run. */

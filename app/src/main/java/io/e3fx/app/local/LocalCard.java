@@ -59,33 +59,24 @@ public final class LocalCard extends VBox implements AutoCloseable {
      *
      * @param open shows the cluster at these endpoints
      */
-    public LocalCard(
-            LocalViewModel model, Consumer<List<Endpoint>> open, Others others, Texts texts) {
+    public LocalCard(LocalViewModel model, Consumer<List<Endpoint>> open, Others others, Texts texts) {
         this.model = model;
         this.open = open;
         this.texts = texts;
         getStyleClass().addAll("choice-card", "local-card");
-        start =
-                Nodes.button(
-                        Icon.START,
-                        texts.get("local.start"),
-                        () -> model.start(open),
-                        Styles.ACCENT,
-                        "large-button");
+        start = Nodes.button(
+                Icon.START, texts.get("local.start"), () -> model.start(open), Styles.ACCENT, "large-button");
         start.setId("start-local");
-        choose =
-                Nodes.button(
-                        Icon.SETTINGS, texts.get("local.choose"), others.found(), "large-button");
+        choose = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.found(), "large-button");
         choose.setId("new-local");
         cancel = Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop);
         forget = Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::stop, "large-button");
-        show =
-                Nodes.button(
-                        Icon.CLUSTER,
-                        texts.get("local.open"),
-                        () -> open.accept(model.endpointsProperty().get()),
-                        Styles.ACCENT,
-                        "large-button");
+        show = Nodes.button(
+                Icon.CLUSTER,
+                texts.get("local.open"),
+                () -> open.accept(model.endpointsProperty().get()),
+                Styles.ACCENT,
+                "large-button");
         stop = Nodes.button(Icon.STOP, texts.get("local.stop"), model::stop);
         stop.setId("stop-local");
         leftRunning = fact(Icon.INFO, texts.get("local.found"));
@@ -124,14 +115,12 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.add(model.phaseProperty().subscribe(_ -> show()));
         subscriptions.add(model.progressProperty().subscribe(_ -> show()));
         subscriptions.add(model.originProperty().subscribe(_ -> show()));
-        subscriptions.add(
-                model.addressesProperty()
-                        .subscribe(now -> {
-                            portsText.setText(texts.get("local.fact.ports", ports(now)));
-                            // Those that do not run count, too.
-                            int all = Math.max(now.size(), model.endpointsProperty().get().size());
-                            size.setText(texts.get("local.subtitle", all));
-                        }));
+        subscriptions.add(model.addressesProperty().subscribe(now -> {
+            portsText.setText(texts.get("local.fact.ports", ports(now)));
+            // Those that do not run count, too.
+            int all = Math.max(now.size(), model.endpointsProperty().get().size());
+            size.setText(texts.get("local.subtitle", all));
+        }));
         subscriptions.add(model.keptRunningProperty().subscribe(keep::setSelected));
         subscriptions.add(model.failureProperty().subscribe(_ -> show()));
         if (!model.isUsual()) {
@@ -143,8 +132,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     /** Another cluster than the usual one is shown only while it starts, and while its failure is to be read. */
     private void leave(Runnable back) {
         LocalViewModel.Phase phase = model.phaseProperty().get();
-        boolean isDone =
-                phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;
+        boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;
         if (isDone && model.failureProperty().get().isEmpty()) {
             back.run();
         }
@@ -167,9 +155,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private static String home(LocalViewModel model) {
         String folder = model.folder().toString();
         String home = System.getProperty("user.home");
-        return home != null && folder.startsWith(home)
-                ? "~" + folder.substring(home.length())
-                : folder;
+        return home != null && folder.startsWith(home) ? "~" + folder.substring(home.length()) : folder;
     }
 
     private static String ports(List<Endpoint> addresses) {
@@ -207,23 +193,20 @@ public final class LocalCard extends VBox implements AutoCloseable {
         Nodes.show(cancel, phase == LocalViewModel.Phase.STARTING);
         Nodes.show(forget, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
         Nodes.show(show, phase == LocalViewModel.Phase.RUNNING);
-        Nodes.show(
-                stop,
-                phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPING);
+        Nodes.show(stop, phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPING);
         Nodes.show(keep, phase == LocalViewModel.Phase.RUNNING);
         Nodes.show(
                 leftRunning,
-                phase == LocalViewModel.Phase.RUNNING
-                        && model.originProperty().get() == ClusterControl.Origin.FOUND);
+                phase == LocalViewModel.Phase.RUNNING && model.originProperty().get() == ClusterControl.Origin.FOUND);
         stop.setDisable(phase == LocalViewModel.Phase.STOPPING);
-        stop.setText(
-                texts.get(
-                        phase == LocalViewModel.Phase.STOPPING ? "local.stopping" : "local.stop"));
+        stop.setText(texts.get(phase == LocalViewModel.Phase.STOPPING ? "local.stopping" : "local.stop"));
         start.setText(texts.get(failure.isPresent() ? "local.again" : "local.start"));
         Nodes.show(facts, !showsSteps);
         Nodes.show(steps, showsSteps);
         steps.getChildren()
-                .setAll(model.progressProperty().get().steps().stream().map(this::row).toList());
+                .setAll(model.progressProperty().get().steps().stream()
+                        .map(this::row)
+                        .toList());
         failure.ifPresentOrElse(this::showFailure, banner::hide);
         keepFocus();
     }
@@ -253,31 +236,23 @@ public final class LocalCard extends VBox implements AutoCloseable {
     }
 
     private HBox row(StartProgress.Step step) {
-        Icon icon =
-                switch (step.state()) {
-                    case WAITING -> Icon.MORE;
-                    case UNDER_WAY -> Icon.STARTING;
-                    case DONE -> Icon.CHECK;
-                    case FAILED -> Icon.ERROR;
-                };
-        String title =
-                switch (step.subject()) {
-                    case StartProgress.Subject.Preparation _ -> texts.get("local.step.prepare");
-                    case StartProgress.Subject.Member member ->
-                            texts.get("local.step.member", member.name());
-                    case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
-                };
+        Icon icon = switch (step.state()) {
+            case WAITING -> Icon.MORE;
+            case UNDER_WAY -> Icon.STARTING;
+            case DONE -> Icon.CHECK;
+            case FAILED -> Icon.ERROR;
+        };
+        String title = switch (step.subject()) {
+            case StartProgress.Subject.Preparation _ -> texts.get("local.step.prepare");
+            case StartProgress.Subject.Member member -> texts.get("local.step.member", member.name());
+            case StartProgress.Subject.Leader _ -> texts.get("local.step.leader");
+        };
         Label details = Nodes.label(step.details(), "step-details");
         details.setMinWidth(0);
         if (!step.details().isEmpty()) {
             details.setTooltip(new Tooltip(step.details()));
         }
-        HBox row =
-                new HBox(
-                        new IconView(icon),
-                        Nodes.label(title, "step-title"),
-                        Nodes.spacer(),
-                        details);
+        HBox row = new HBox(new IconView(icon), Nodes.label(title, "step-title"), Nodes.spacer(), details);
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass()
                 .addAll(

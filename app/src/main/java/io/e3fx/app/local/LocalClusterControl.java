@@ -39,8 +39,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     /** Founds a cluster as it is wished, without starting it. */
-    public static void found(Path folder, ClusterSpec wish)
-            throws ClusterException, InterruptedException {
+    public static void found(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
         LocalCluster.open(folder, wish, NodeRuntime.find(), _ -> {}).close();
     }
 
@@ -50,8 +49,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Outcome start(
-            int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
         try {
             LocalCluster opened = opened(members, events);
             prepared.accept(opened.layout().members());
@@ -81,8 +79,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                 return new Outcome.Cancelled();
             }
             return new Outcome.Failed(
-                    reasons.isEmpty() ? texts.sentence(failure) : String.join("\n", reasons),
-                    List.of());
+                    reasons.isEmpty() ? texts.sentence(failure) : String.join("\n", reasons), List.of());
         }
     }
 
@@ -104,9 +101,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     private static Outcome.Ready ready(LocalCluster opened) {
-        return new Outcome.Ready(
-                opened.layout().endpoints(),
-                opened.isKeptRunning() ? Origin.FOUND : Origin.STARTED);
+        return new Outcome.Ready(opened.layout().endpoints(), opened.isKeptRunning() ? Origin.FOUND : Origin.STARTED);
     }
 
     @Override
@@ -177,10 +172,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public Optional<LogTail> log(String member) {
         try {
-            return new KnownCluster(folder)
-                    .look()
-                    .member(member)
-                    .map(seen -> new LogTail(seen.member()));
+            return new KnownCluster(folder).look().member(member).map(seen -> new LogTail(seen.member()));
         } catch (ClusterException _) {
             return Optional.empty();
         }
@@ -242,7 +234,8 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<String> failure(String member) {
-        return having(member).flatMap(running -> failure(running, running.layout().member(member)));
+        return having(member)
+                .flatMap(running -> failure(running, running.layout().member(member)));
     }
 
     private Optional<String> failure(LocalCluster running, MemberLayout member) {
@@ -271,9 +264,8 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     private Optional<LocalCluster> having(String member) {
         return current()
-                .filter(running ->
-                        running.layout().members().stream()
-                                .anyMatch(layout -> layout.name().equals(member)));
+                .filter(running -> running.layout().members().stream()
+                        .anyMatch(layout -> layout.name().equals(member)));
     }
 
     @Override
@@ -295,10 +287,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     private synchronized LocalCluster opened(int members, Consumer<ClusterEvent> events)
             throws ClusterException, InterruptedException {
         if (cluster == null) {
-            ClusterSpec wish =
-                    new KnownCluster(folder).exists()
-                            ? ClusterSpec.ANY
-                            : new ClusterSpec(OptionalInt.of(members), OptionalInt.empty());
+            ClusterSpec wish = new KnownCluster(folder).exists()
+                    ? ClusterSpec.ANY
+                    : new ClusterSpec(OptionalInt.of(members), OptionalInt.empty());
             cluster = LocalCluster.open(folder, wish, NodeRuntime.find(), events::accept);
         }
         return cluster;

@@ -65,10 +65,7 @@ public final class LocalClusters implements AutoCloseable {
      * @param controls drives the cluster of a folder
      */
     public LocalClusters(
-            ClusterHome home,
-            Function<Path, ClusterControl> controls,
-            ClusterTexts texts,
-            Background background) {
+            ClusterHome home, Function<Path, ClusterControl> controls, ClusterTexts texts, Background background) {
         this.home = home;
         this.controls = controls;
         this.texts = texts;
@@ -113,14 +110,12 @@ public final class LocalClusters implements AutoCloseable {
     public void look() {
         if (!isLooking && !isClosed) {
             isLooking = true;
-            background.run(
-                    () -> all(home),
-                    found -> {
-                        isLooking = false;
-                        if (!found.equals(known.get())) {
-                            known.set(found);
-                        }
-                    });
+            background.run(() -> all(home), found -> {
+                isLooking = false;
+                if (!found.equals(known.get())) {
+                    known.set(found);
+                }
+            });
         }
     }
 
@@ -128,12 +123,10 @@ public final class LocalClusters implements AutoCloseable {
     public void adopt(BiConsumer<LocalViewModel, List<Endpoint>> ready) {
         background.run(
                 () -> all(home),
-                found ->
-                        found.stream()
-                                .filter(cluster -> cluster.state() == State.RUNNING && !isClosed)
-                                .map(cluster -> named(cluster.name()))
-                                .forEach(model ->
-                                        model.adopt(endpoints -> ready.accept(model, endpoints))));
+                found -> found.stream()
+                        .filter(cluster -> cluster.state() == State.RUNNING && !isClosed)
+                        .map(cluster -> named(cluster.name()))
+                        .forEach(model -> model.adopt(endpoints -> ready.accept(model, endpoints))));
     }
 
     /**
@@ -159,12 +152,10 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     private void change(Change change, Known cluster, Consumer<Optional<String>> done) {
-        background.run(
-                () -> problem(change, new KnownCluster(cluster.folder())),
-                problem -> {
-                    look();
-                    done.accept(problem);
-                });
+        background.run(() -> problem(change, new KnownCluster(cluster.folder())), problem -> {
+            look();
+            done.accept(problem);
+        });
     }
 
     /** The application ends: no cluster is looked at any more. {@link #giveUp} follows. */

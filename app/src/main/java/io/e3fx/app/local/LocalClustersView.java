@@ -51,10 +51,10 @@ public final class LocalClustersView extends VBox {
 
     private HBox row(LocalClusters.Known cluster) {
         Label name = Nodes.label(cluster.name(), "connection-name");
-        Label state =
-                Nodes.label(
-                        texts.get("localClusters." + cluster.state(), cluster.endpoints().size()),
-                        "remark");
+        Label state = Nodes.label(
+                texts.get(
+                        "localClusters." + cluster.state(), cluster.endpoints().size()),
+                "remark");
         VBox words = new VBox(name, state);
         words.setMinWidth(0);
         Tooltip.install(words, new Tooltip(cluster.folder().toString()));
@@ -71,9 +71,9 @@ public final class LocalClustersView extends VBox {
         return switch (cluster.state()) {
             case STOPPED -> List.of(button(cluster, "start", () -> actions.open(cluster)), delete);
             case RUNNING ->
-                    List.of(
-                            button(cluster, "show", () -> actions.open(cluster)),
-                            button(cluster, "stop", () -> actions.stop(cluster)));
+                List.of(
+                        button(cluster, "show", () -> actions.open(cluster)),
+                        button(cluster, "stop", () -> actions.stop(cluster)));
             case DAMAGED -> List.of(delete);
         };
     }

@@ -16,8 +16,7 @@ public record LocalMembers(LocalViewModel local, Runnable start) implements Memb
 
     @Override
     public Optional<ProcessState> process(String name) {
-        return local.status(name)
-                .map(status -> local.isStopping(name) ? ProcessState.STOPPING : state(status));
+        return local.status(name).map(status -> local.isStopping(name) ? ProcessState.STOPPING : state(status));
     }
 
     @Override

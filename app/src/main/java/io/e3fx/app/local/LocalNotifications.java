@@ -15,21 +15,15 @@ public final class LocalNotifications {
      *
      * @param isWelcome whether the first page is shown, which says by itself what went wrong
      */
-    public static Subscription tell(
-            LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
+    public static Subscription tell(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
         return Subscription.combine(
                 local.failureProperty()
-                        .subscribe(failure ->
-                                failure.filter(_ -> !isWelcome.getAsBoolean())
-                                        .ifPresent(now -> host.warn(now.sentence()))),
-                local.originProperty()
-                        .subscribe(origin -> {
-                            if (origin == ClusterControl.Origin.FOUND) {
-                                host.offer(
-                                        texts.get("local.found"),
-                                        texts.get("local.stop"),
-                                        local::stop);
-                            }
-                        }));
+                        .subscribe(failure -> failure.filter(_ -> !isWelcome.getAsBoolean())
+                                .ifPresent(now -> host.warn(now.sentence()))),
+                local.originProperty().subscribe(origin -> {
+                    if (origin == ClusterControl.Origin.FOUND) {
+                        host.offer(texts.get("local.found"), texts.get("local.stop"), local::stop);
+                    }
+                }));
     }
 }

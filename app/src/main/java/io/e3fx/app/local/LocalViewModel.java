@@ -47,12 +47,9 @@ public final class LocalViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.STOPPED);
     private final ReadOnlyObjectWrapper<StartProgress> progress =
             new ReadOnlyObjectWrapper<>(StartProgress.beginning());
-    private final ReadOnlyObjectWrapper<Optional<Failure>> failure =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints =
-            new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<List<Endpoint>> addresses =
-            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<Optional<Failure>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<Endpoint>> addresses = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<ClusterControl.Origin> origin =
             new ReadOnlyObjectWrapper<>(ClusterControl.Origin.STARTED);
     private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
@@ -134,20 +131,16 @@ public final class LocalViewModel implements AutoCloseable {
         standsStill = false;
         failure.set(Optional.empty());
         progress.set(StartProgress.beginning());
-        background.run(
-                () -> control.start(members, this::prepared, events::add),
-                outcome -> started(outcome, ready));
+        background.run(() -> control.start(members, this::prepared, events::add), outcome -> started(outcome, ready));
     }
 
     /** Takes over members that were left running, if there are any; {@code ready} is told where they are. */
     public void adopt(Consumer<List<Endpoint>> ready) {
-        background.run(
-                () -> control.adopt(events::add),
-                found -> {
-                    if (found.isPresent() && phase.get() == Phase.STOPPED) {
-                        runs(found.get(), ready);
-                    }
-                });
+        background.run(() -> control.adopt(events::add), found -> {
+            if (found.isPresent() && phase.get() == Phase.STOPPED) {
+                runs(found.get(), ready);
+            }
+        });
     }
 
     /** Lets the members go on when the application ends, or no longer; only while it runs. */
@@ -157,11 +150,8 @@ public final class LocalViewModel implements AutoCloseable {
         }
         boolean isWanted = !keptRunning.get();
         background.run(
-                () ->
-                        control.stay(
-                                isWanted
-                                        ? ClusterControl.Staying.KEPT_RUNNING
-                                        : ClusterControl.Staying.ENDS_WITH_APP),
+                () -> control.stay(
+                        isWanted ? ClusterControl.Staying.KEPT_RUNNING : ClusterControl.Staying.ENDS_WITH_APP),
                 problem -> {
                     say(problem);
                     if (phase.get() == Phase.RUNNING && problem.isEmpty()) {
@@ -266,12 +256,10 @@ public final class LocalViewModel implements AutoCloseable {
     private void order(Supplier<Optional<String>> order) {
         failure.set(Optional.empty());
         orders++;
-        background.run(
-                order,
-                problem -> {
-                    orders--;
-                    say(problem);
-                });
+        background.run(order, problem -> {
+            orders--;
+            say(problem);
+        });
     }
 
     /** Stops one member. */
@@ -300,17 +288,14 @@ public final class LocalViewModel implements AutoCloseable {
 
     private void prepared(List<MemberLayout> members) {
         List<String> names = members.stream().map(MemberLayout::name).toList();
-        String ports =
-                members.stream()
-                        .map(member -> Integer.toString(member.ports().clientPort()))
-                        .collect(Collectors.joining(" \u00b7 "));
+        String ports = members.stream()
+                .map(member -> Integer.toString(member.ports().clientPort()))
+                .collect(Collectors.joining(" \u00b7 "));
         List<Endpoint> places = members.stream().map(MemberLayout::endpoint).toList();
-        background
-                .mailbox()
-                .post(() -> {
-                    addresses.set(places);
-                    progress.set(progress.get().prepared(names, ports));
-                });
+        background.mailbox().post(() -> {
+            addresses.set(places);
+            progress.set(progress.get().prepared(names, ports));
+        });
     }
 
     private void accept(List<ClusterEvent> batch) {

@@ -18,8 +18,7 @@ public final class LogsTool implements Tool {
     private static final String ID = "logs";
 
     /** Opens the pane. */
-    public static final AppCommand OPEN =
-            new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);

@@ -28,8 +28,7 @@ import javafx.scene.layout.VBox;
 /** The log of one member at a time. It follows its end until the user scrolls up. */
 final class LogsView extends BorderPane implements AutoCloseable {
 
-    private static final KeyCombination FIND =
-            new KeyCodeCombination(KeyCode.F, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination FIND = new KeyCodeCombination(KeyCode.F, KeyCombination.SHORTCUT_DOWN);
 
     /** What the pane asks of the window around it. */
     interface Actions {
@@ -60,19 +59,9 @@ final class LogsView extends BorderPane implements AutoCloseable {
         follow.getStyleClass().add(Styles.SMALL);
         follow.selectedProperty().bindBidirectional(model.followsProperty());
         names.getStyleClass().add("log-names");
-        Button copy =
-                Nodes.button(
-                        Icon.COPY,
-                        texts.get("logs.copy"),
-                        () -> actions.copy(buffer.text()),
-                        Styles.SMALL);
+        Button copy = Nodes.button(Icon.COPY, texts.get("logs.copy"), () -> actions.copy(buffer.text()), Styles.SMALL);
         copy.setId("log-copy");
-        Button folder =
-                Nodes.button(
-                        Icon.DIRECTORY_OPEN,
-                        texts.get("logs.folder"),
-                        actions::openFolder,
-                        Styles.SMALL);
+        Button folder = Nodes.button(Icon.DIRECTORY_OPEN, texts.get("logs.folder"), actions::openFolder, Styles.SMALL);
         folder.setId("log-folder");
         Button find = Nodes.button(Icon.SEARCH, texts.get("logs.find"), finder::find, Styles.SMALL);
         find.setId("log-find");
@@ -82,13 +71,11 @@ final class LogsView extends BorderPane implements AutoCloseable {
         setTop(new VBox(head, finder.bar()));
         setCenter(view);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
-        view.addEventFilter(
-                ScrollEvent.SCROLL,
-                turn -> {
-                    if (turn.getDeltaY() > 0) {
-                        model.followsProperty().set(false);
-                    }
-                });
+        view.addEventFilter(ScrollEvent.SCROLL, turn -> {
+            if (turn.getDeltaY() > 0) {
+                model.followsProperty().set(false);
+            }
+        });
         subscriptions.add(members.cardsProperty().subscribe(this::showNames));
         subscriptions.add(model.memberProperty().subscribe(_ -> showChosen()));
         subscriptions.add(model.textProperty().subscribe(this::show));
@@ -130,9 +117,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
 
     private void showChosen() {
         Optional<String> chosen = model.memberProperty().get();
-        names.getChildren()
-                .forEach(node ->
-                        ((ToggleButton) node).setSelected(chosen.equals(Optional.of(name(node)))));
+        names.getChildren().forEach(node -> ((ToggleButton) node).setSelected(chosen.equals(Optional.of(name(node)))));
     }
 
     private static String name(javafx.scene.Node button) {

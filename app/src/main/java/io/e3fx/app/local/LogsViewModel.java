@@ -25,8 +25,7 @@ public final class LogsViewModel implements AutoCloseable {
 
     private final LocalViewModel local;
     private final Latest reading;
-    private final ReadOnlyObjectWrapper<Optional<String>> member =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<String>> member = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     private final BooleanProperty follows = new SimpleBooleanProperty(true);
     private LogEnd end = LogEnd.EMPTY;
@@ -104,14 +103,11 @@ public final class LogsViewModel implements AutoCloseable {
     }
 
     private void goOn(LogTail tail) {
-        reading.run(
-                PAUSE,
-                () -> lines(tail::next),
-                lines -> {
-                    end = end.with(lines);
-                    text.set(end.text());
-                    goOn(tail);
-                });
+        reading.run(PAUSE, () -> lines(tail::next), lines -> {
+            end = end.with(lines);
+            text.set(end.text());
+            goOn(tail);
+        });
     }
 
     @FunctionalInterface

@@ -31,8 +31,7 @@ public final class NewClusterDialog extends RequestDialog {
      * @param taken the names of the clusters that exist
      * @param start is given the name and the number of members
      */
-    public NewClusterDialog(
-            Window owner, List<String> taken, Texts texts, ObjIntConsumer<String> start) {
+    public NewClusterDialog(Window owner, List<String> taken, Texts texts, ObjIntConsumer<String> start) {
         super(
                 owner,
                 Icon.CLUSTER,

@@ -69,26 +69,22 @@ public record StartProgress(List<Step> steps) {
                     ClusterEvent.Removed _,
                     ClusterEvent.Wiped _,
                     ClusterEvent.ChangeUnfinished _,
-                    ClusterEvent.WaitingForSpace _ ->
-                    this;
+                    ClusterEvent.WaitingForSpace _ -> this;
             case ClusterEvent.ProcessStarted started -> begun(started.member());
             case ClusterEvent.ProcessFound found -> begun(found.member());
             case ClusterEvent.Listening(var member, var endpoint) ->
-                    become(new Subject.Member(member), State.UNDER_WAY, endpoint.toString())
-                            .change(
-                                    new Subject.Leader(),
-                                    step ->
-                                            step.state() == State.WAITING
-                                                    ? new Step(step.subject(), State.UNDER_WAY, "")
-                                                    : step);
+                become(new Subject.Member(member), State.UNDER_WAY, endpoint.toString())
+                        .change(
+                                new Subject.Leader(),
+                                step -> step.state() == State.WAITING
+                                        ? new Step(step.subject(), State.UNDER_WAY, "")
+                                        : step);
             case ClusterEvent.Ready(var member, var endpoint) ->
-                    become(new Subject.Member(member), State.DONE, endpoint.toString());
-            case ClusterEvent.LeaderKnown(var member) ->
-                    become(new Subject.Leader(), State.DONE, member);
-            case ClusterEvent.Stopped(var member) ->
-                    become(new Subject.Member(member), State.WAITING, "");
+                become(new Subject.Member(member), State.DONE, endpoint.toString());
+            case ClusterEvent.LeaderKnown(var member) -> become(new Subject.Leader(), State.DONE, member);
+            case ClusterEvent.Stopped(var member) -> become(new Subject.Member(member), State.WAITING, "");
             case ClusterEvent.Died(var member, var _, var lastLogLines) ->
-                    become(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
+                become(new Subject.Member(member), State.FAILED, lastLine(lastLogLines));
         };
     }
 
@@ -102,20 +98,16 @@ public record StartProgress(List<Step> steps) {
 
     /** What was under way has failed. */
     public StartProgress failed() {
-        return new StartProgress(
-                steps.stream()
-                        .map(step ->
-                                step.state() == State.UNDER_WAY
-                                        ? new Step(step.subject(), State.FAILED, step.details())
-                                        : step)
-                        .toList());
+        return new StartProgress(steps.stream()
+                .map(step ->
+                        step.state() == State.UNDER_WAY ? new Step(step.subject(), State.FAILED, step.details()) : step)
+                .toList());
     }
 
     private StartProgress change(Subject subject, UnaryOperator<Step> change) {
-        return new StartProgress(
-                steps.stream()
-                        .map(step -> step.subject().equals(subject) ? change.apply(step) : step)
-                        .toList());
+        return new StartProgress(steps.stream()
+                .map(step -> step.subject().equals(subject) ? change.apply(step) : step)
+                .toList());
     }
 
     private static String lastLine(List<String> lines) {

@@ -41,18 +41,12 @@ final class MaintenanceDialog extends RequestDialog {
      * @param start is given the work when it shall be done
      */
     MaintenanceDialog(
-            Window owner,
-            Action kind,
-            MaintenanceViewModel model,
-            PageContext context,
-            Consumer<Runnable> start) {
+            Window owner, Action kind, MaintenanceViewModel model, PageContext context, Consumer<Runnable> start) {
         super(
                 owner,
                 kind.isRead() ? Icon.SAVE : Icon.WARNING,
                 context.texts().get("maintenance." + kind + ".title"),
-                button(
-                        context.texts().get("maintenance." + kind + ".action"),
-                        ButtonBar.ButtonData.OK_DONE),
+                button(context.texts().get("maintenance." + kind + ".action"), ButtonBar.ButtonData.OK_DONE),
                 button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.owner = owner;
         this.kind = kind;
@@ -68,16 +62,12 @@ final class MaintenanceDialog extends RequestDialog {
             case COMPACT -> {
                 String newest = Long.toString(model.newestIndex());
                 typed.setText(newest);
-                content()
-                        .getChildren()
-                        .add(
-                                field(
-                                        context.texts().get("maintenance.COMPACT.field", newest),
-                                        typed));
+                content().getChildren().add(field(context.texts().get("maintenance.COMPACT.field", newest), typed));
             }
             case SNAPSHOT -> content().getChildren().add(fileField());
             case MOVE_LEADER -> {
-                next.getItems().setAll(model.heirs().stream().map(MemberView::name).toList());
+                next.getItems()
+                        .setAll(model.heirs().stream().map(MemberView::name).toList());
                 next.getSelectionModel().selectFirst();
                 next.setId("maintenance-next");
                 content().getChildren().add(field(text(".field"), next));
@@ -102,12 +92,10 @@ final class MaintenanceDialog extends RequestDialog {
             case DEFRAGMENT -> start(model::defragment);
             case SNAPSHOT -> snapshot();
             case MOVE_LEADER ->
-                    model.heirs().stream()
-                            .filter(member -> member.name().equals(next.getValue()))
-                            .findFirst()
-                            .ifPresentOrElse(
-                                    heir -> start(() -> model.moveLeader(heir)),
-                                    () -> refuse(text(".wrong")));
+                model.heirs().stream()
+                        .filter(member -> member.name().equals(next.getValue()))
+                        .findFirst()
+                        .ifPresentOrElse(heir -> start(() -> model.moveLeader(heir)), () -> refuse(text(".wrong")));
             case DISARM -> start(model::disarm);
         }
     }
@@ -146,10 +134,9 @@ final class MaintenanceDialog extends RequestDialog {
 
     private VBox fileField() {
         LocalDate today = LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault());
-        typed.setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db").toString());
-        Button choose =
-                Nodes.button(
-                        Icon.DIRECTORY_OPEN, context.texts().get("connect.choose"), this::choose);
+        typed.setText(Path.of(System.getProperty("user.home"), "etcd-" + today + ".db")
+                .toString());
+        Button choose = Nodes.button(Icon.DIRECTORY_OPEN, context.texts().get("connect.choose"), this::choose);
         choose.setMinWidth(Button.USE_PREF_SIZE);
         HBox.setHgrow(typed, Priority.ALWAYS);
         HBox row = new HBox(typed, choose);

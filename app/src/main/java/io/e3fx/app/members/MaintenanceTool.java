@@ -18,8 +18,7 @@ public final class MaintenanceTool implements Tool {
     private static final String ID = "maintenance";
 
     /** Opens the pane. */
-    public static final AppCommand OPEN =
-            new AppCommand(ID, Icon.SETTINGS, AppCommand.Place.CLUSTER);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.SETTINGS, AppCommand.Place.CLUSTER);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
@@ -47,9 +46,7 @@ public final class MaintenanceTool implements Tool {
                             panes.add(ID, page.text("maintenance.title"), Icon.SETTINGS, view);
                             commands.on(OPEN, () -> panes.open(ID));
                         },
-                        () ->
-                                commands.on(
-                                        OPEN, () -> page.host().warn(page.text("maintenance.v2"))));
+                        () -> commands.on(OPEN, () -> page.host().warn(page.text("maintenance.v2"))));
     }
 
     @Override
@@ -59,34 +56,25 @@ public final class MaintenanceTool implements Tool {
 
     private MaintenanceView view(ClusterMaintenance maintenance) {
         PageContext context = page.context();
-        MaintenanceViewModel model =
-                new MaintenanceViewModel(
-                        maintenance,
-                        members.clusterProperty()::get,
-                        context.background(),
-                        context.texts(),
-                        context.sentences());
+        MaintenanceViewModel model = new MaintenanceViewModel(
+                maintenance,
+                members.clusterProperty()::get,
+                context.background(),
+                context.texts(),
+                context.sentences());
         return new MaintenanceView(
-                model,
-                page.safeguard().readOnlyProperty(),
-                action -> ask(model, action),
-                context.texts());
+                model, page.safeguard().readOnlyProperty(), action -> ask(model, action), context.texts());
     }
 
     private void ask(MaintenanceViewModel model, Action action) {
         String what = page.text("maintenance." + action + ".title");
-        new MaintenanceDialog(
-                        page.host().window(),
-                        action,
-                        model,
-                        page.context(),
-                        work -> {
-                            if (action.isRead()) {
-                                work.run();
-                            } else {
-                                page.safeguard().sure(what, work);
-                            }
-                        })
+        new MaintenanceDialog(page.host().window(), action, model, page.context(), work -> {
+                    if (action.isRead()) {
+                        work.run();
+                    } else {
+                        page.safeguard().sure(what, work);
+                    }
+                })
                 .show();
     }
 }

@@ -56,10 +56,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
      * @param ask asks a person whether this shall be done, and how
      */
     public MaintenanceView(
-            MaintenanceViewModel model,
-            ObservableValue<Boolean> isReadOnly,
-            Consumer<Action> ask,
-            Texts texts) {
+            MaintenanceViewModel model, ObservableValue<Boolean> isReadOnly, Consumer<Action> ask, Texts texts) {
         this.model = model;
         this.isReadOnly = isReadOnly;
         this.texts = texts;
@@ -68,11 +65,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         actions.setAlignment(Pos.CENTER_LEFT);
         actions.getStyleClass().add("tool-head");
         for (Action action : Action.values()) {
-            Button button =
-                    Nodes.button(
-                            icon(action),
-                            texts.get("maintenance." + action),
-                            () -> ask.accept(action));
+            Button button = Nodes.button(icon(action), texts.get("maintenance." + action), () -> ask.accept(action));
             button.setId("maintenance-" + action);
             button.setMinWidth(USE_PREF_SIZE);
             buttons.put(action, button);
@@ -95,8 +88,8 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
         subscriptions.add(model.overviewProperty().subscribe(this::show));
         subscriptions.add(model.progressProperty().subscribe(this::show));
-        subscriptions.add(
-                model.outcomeProperty().subscribe(_ -> show(model.progressProperty().get())));
+        subscriptions.add(model.outcomeProperty()
+                .subscribe(_ -> show(model.progressProperty().get())));
         subscriptions.add(isReadOnly.subscribe(_ -> showPossible()));
     }
 
@@ -123,20 +116,15 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         table.setPlaceholder(Nodes.label(texts.get("members.asking"), "remark"));
         table.getColumns().add(column("member", 160, told -> told.member().name()));
         table.getColumns().add(column("role", 140, this::role));
-        table.getColumns()
-                .add(column("version", 100, told -> of(told, Maintenance.Status::version)));
-        table.getColumns()
-                .add(column("bytes", 140, told -> of(told, one -> model.size(one.bytes()))));
-        table.getColumns()
-                .add(column("inUse", 140, told -> of(told, one -> model.size(one.bytesInUse()))));
+        table.getColumns().add(column("version", 100, told -> of(told, Maintenance.Status::version)));
+        table.getColumns().add(column("bytes", 140, told -> of(told, one -> model.size(one.bytes()))));
+        table.getColumns().add(column("inUse", 140, told -> of(told, one -> model.size(one.bytesInUse()))));
         table.getColumns().add(column("quota", 200, told -> of(told, this::quota)));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
 
-    private TableColumn<Told, String> column(
-            String name, double width, Function<Told, String> text) {
-        TableColumn<Told, String> column =
-                new TableColumn<>(texts.get("maintenance.column." + name));
+    private TableColumn<Told, String> column(String name, double width, Function<Told, String> text) {
+        TableColumn<Told, String> column = new TableColumn<>(texts.get("maintenance.column." + name));
         column.setPrefWidth(width);
         column.setSortable(false);
         column.setReorderable(false);
@@ -150,9 +138,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
 
     private String quota(Maintenance.Status status) {
         OptionalLong quota = status.quotaBytes();
-        return quota.isPresent()
-                ? model.size(quota.getAsLong())
-                : texts.get("maintenance.quota.unknown");
+        return quota.isPresent() ? model.size(quota.getAsLong()) : texts.get("maintenance.quota.unknown");
     }
 
     private String role(Told told) {
@@ -186,18 +172,10 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
             alarms.say(
                     Banner.Tone.DANGER,
                     texts.join(
-                            kinds.stream()
-                                    .map(kind ->
-                                            texts.get(
-                                                    "maintenance.alarm." + kind,
-                                                    names(overview, kind)))),
-                    texts.join(
-                            kinds.stream().map(kind -> texts.get("maintenance.remedy." + kind))));
+                            kinds.stream().map(kind -> texts.get("maintenance.alarm." + kind, names(overview, kind)))),
+                    texts.join(kinds.stream().map(kind -> texts.get("maintenance.remedy." + kind))));
         } else if (overview.isRefused()) {
-            alarms.say(
-                    Banner.Tone.INFO,
-                    texts.get("maintenance.refused"),
-                    texts.get("maintenance.refused.sentence"));
+            alarms.say(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
         } else {
             alarms.hide();
         }
@@ -206,32 +184,28 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     private static String names(Overview overview, Alarm.Kind kind) {
         return overview.alarms().stream()
                 .filter(alarm -> alarm.kind() == kind)
-                .map(alarm ->
-                        overview.members().stream()
-                                .map(Told::member)
-                                .filter(member -> member.id().equals(alarm.memberId()))
-                                .findFirst()
-                                .map(member -> member.name())
-                                .orElse(alarm.memberId()))
+                .map(alarm -> overview.members().stream()
+                        .map(Told::member)
+                        .filter(member -> member.id().equals(alarm.memberId()))
+                        .findFirst()
+                        .map(member -> member.name())
+                        .orElse(alarm.memberId()))
                 .collect(Collectors.joining(", "));
     }
 
     private void showPossible() {
         buttons.forEach((action, button) ->
-                button.setDisable(
-                        !model.isPossible(action) || (isReadOnly.getValue() && !action.isRead())));
+                button.setDisable(!model.isPossible(action) || (isReadOnly.getValue() && !action.isRead())));
     }
 
     private void show(Optional<Progress> progress) {
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);
         Nodes.show(end, hasSteps);
-        state.setText(
-                progress.map(this::words)
-                        .orElseGet(() ->
-                                model.outcomeProperty().get().isEmpty()
-                                        ? texts.get("maintenance.remark")
-                                        : model.outcomeProperty().get()));
+        state.setText(progress.map(this::words)
+                .orElseGet(() -> model.outcomeProperty().get().isEmpty()
+                        ? texts.get("maintenance.remark")
+                        : model.outcomeProperty().get()));
         progress.ifPresent(now -> {
             bar.setProgress(now.share());
             end.setDisable(now.isEnding());

@@ -66,10 +66,8 @@ public final class MaintenanceViewModel implements AutoCloseable {
     private final Background background;
     private final Texts texts;
     private final ProblemTexts sentences;
-    private final ReadOnlyObjectWrapper<Overview> overview =
-            new ReadOnlyObjectWrapper<>(Overview.NOTHING);
-    private final ReadOnlyObjectWrapper<Optional<Progress>> progress =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Overview> overview = new ReadOnlyObjectWrapper<>(Overview.NOTHING);
+    private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
     private boolean isWatched;
     private boolean isAsking;
@@ -123,12 +121,10 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     private void look(Runnable then) {
         ClusterView now = cluster.get();
-        background.run(
-                () -> maintenance.look(now),
-                told -> {
-                    overview.set(told);
-                    then.run();
-                });
+        background.run(() -> maintenance.look(now), told -> {
+            overview.set(told);
+            then.run();
+        });
     }
 
     private void askAgain() {
@@ -201,18 +197,13 @@ public final class MaintenanceViewModel implements AutoCloseable {
     /** Ends the alarms. */
     public void disarm() {
         var alarms = overview.get().alarms();
-        start(
-                Action.DISARM,
-                _ -> maintenance.disarm(alarms),
-                () -> texts.get("maintenance.DISARM.done"));
+        start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
     }
 
     /** Ends the work after the step that is under way. */
     public void end() {
         isEnded = true;
-        progress.set(
-                progress.get()
-                        .map(now -> new Progress(now.action(), now.member(), now.share(), true)));
+        progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
     }
 
     @Override
@@ -226,28 +217,20 @@ public final class MaintenanceViewModel implements AutoCloseable {
      *
      * @param done says what was done, also of work that ended early
      */
-    private void start(
-            Action action,
-            Function<ClusterMaintenance.Monitor, Result> work,
-            Supplier<String> done) {
+    private void start(Action action, Function<ClusterMaintenance.Monitor, Result> work, Supplier<String> done) {
         isEnded = false;
         outcome.set("");
         progress.set(Optional.of(new Progress(action, "", 0, false)));
-        FxBatch<Progress> steps =
-                FxBatch.calm(
-                        background.mailbox(),
-                        told -> {
-                            if (progress.get().isPresent()) {
-                                progress.set(Optional.of(told.getLast()));
-                            }
-                        });
-        background.run(
-                () -> work.apply(new Steps(action, steps)),
-                result -> {
-                    progress.set(Optional.empty());
-                    outcome.set(words(action, result, done));
-                    look(() -> {});
-                });
+        FxBatch<Progress> steps = FxBatch.calm(background.mailbox(), told -> {
+            if (progress.get().isPresent()) {
+                progress.set(Optional.of(told.getLast()));
+            }
+        });
+        background.run(() -> work.apply(new Steps(action, steps)), result -> {
+            progress.set(Optional.empty());
+            outcome.set(words(action, result, done));
+            look(() -> {});
+        });
     }
 
     private String words(Action action, Result result, Supplier<String> done) {
@@ -255,8 +238,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
             case Result.Done _ -> done.get();
             case Result.Ended _ -> texts.get("maintenance.ended") + partly(action, done);
             case Result.Failed(Problem.NotEtcd(int status, String _))
-                    when status == NOT_IMPLEMENTED ->
-                    texts.get("maintenance.none");
+            when status == NOT_IMPLEMENTED -> texts.get("maintenance.none");
             case Result.Failed(Problem problem) -> sentences.apply(problem) + partly(action, done);
             case Result.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
         };
@@ -269,10 +251,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     private String sizes(Defragmented member) {
         return texts.get(
-                "maintenance.DEFRAGMENT.done",
-                member.member(),
-                size(member.bytesBefore()),
-                size(member.bytesAfter()));
+                "maintenance.DEFRAGMENT.done", member.member(), size(member.bytesBefore()), size(member.bytesAfter()));
     }
 
     /** So many bytes in the unit that fits. */

@@ -27,8 +27,7 @@ import javafx.scene.layout.VBox;
 /** One member: its role by glyph, word and colour, its address and indexes, and for a local one its buttons. */
 final class MemberCardView extends VBox {
 
-    private static final List<String> LOOKS =
-            List.of("leader", "follower", "down", "starting", "leaderless");
+    private static final List<String> LOOKS = List.of("leader", "follower", "down", "starting", "leaderless");
     private static final String NOTHING = "\u2013";
 
     private final String memberName;
@@ -67,39 +66,28 @@ final class MemberCardView extends VBox {
         setAccessibleRole(AccessibleRole.PARENT);
         name.setText(memberName);
         glyph.getStyleClass().add("member-glyph");
-        copy =
-                Nodes.iconButton(
-                        Icon.COPY,
-                        texts.get("member.copy", memberName),
-                        () -> copyUrl.accept(url.getText()),
-                        Styles.SMALL);
-        start =
-                Nodes.iconButton(
-                        Icon.START,
-                        texts.get("member.start", memberName),
-                        () -> model.start(memberName),
-                        Styles.SMALL,
-                        Styles.SUCCESS);
-        stop =
-                Nodes.iconButton(
-                        Icon.STOP,
-                        texts.get("member.stop", memberName),
-                        () -> model.stop(memberName),
-                        Styles.SMALL);
-        kill =
-                Nodes.iconButton(
-                        Icon.KILL,
-                        texts.get("member.kill", memberName),
-                        () -> model.kill(memberName),
-                        Styles.SMALL,
-                        Styles.DANGER);
-        wipe =
-                Nodes.button(
-                        Icon.REFRESH,
-                        texts.get("member.WIPE"),
-                        () -> menu.run(MemberCommand.WIPE),
-                        Styles.SMALL,
-                        Styles.DANGER);
+        copy = Nodes.iconButton(
+                Icon.COPY, texts.get("member.copy", memberName), () -> copyUrl.accept(url.getText()), Styles.SMALL);
+        start = Nodes.iconButton(
+                Icon.START,
+                texts.get("member.start", memberName),
+                () -> model.start(memberName),
+                Styles.SMALL,
+                Styles.SUCCESS);
+        stop = Nodes.iconButton(
+                Icon.STOP, texts.get("member.stop", memberName), () -> model.stop(memberName), Styles.SMALL);
+        kill = Nodes.iconButton(
+                Icon.KILL,
+                texts.get("member.kill", memberName),
+                () -> model.kill(memberName),
+                Styles.SMALL,
+                Styles.DANGER);
+        wipe = Nodes.button(
+                Icon.REFRESH,
+                texts.get("member.WIPE"),
+                () -> menu.run(MemberCommand.WIPE),
+                Styles.SMALL,
+                Styles.DANGER);
         wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
         wipe.setId("wipe-" + memberName);
         failure.setWrapText(true);
@@ -122,12 +110,11 @@ final class MemberCardView extends VBox {
         HBox head = new HBox(glyph, words);
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("member-head");
-        stats =
-                new HBox(
-                        stat("member.term", term),
-                        stat("member.raftIndex", raftIndex),
-                        stat("member.etcdIndex", etcdIndex),
-                        stat("member.latency", latency));
+        stats = new HBox(
+                stat("member.term", term),
+                stat("member.raftIndex", raftIndex),
+                stat("member.etcdIndex", etcdIndex),
+                stat("member.latency", latency));
         stats.getStyleClass().add("member-stats");
         getChildren().addAll(head, stats, failure);
         setFocusTraversable(false);
@@ -159,17 +146,11 @@ final class MemberCardView extends VBox {
     private void showButtons(MembersViewModel.Card card) {
         Optional<ProcessState> process = card.process();
         boolean isLocal = process.isPresent();
-        boolean runs =
-                process.filter(
-                                List.of(
-                                                ProcessState.RUNNING,
-                                                ProcessState.STARTING,
-                                                ProcessState.PAUSED)
-                                        ::contains)
-                        .isPresent();
-        boolean isStopped =
-                process.filter(List.of(ProcessState.STOPPED, ProcessState.FAILED)::contains)
-                        .isPresent();
+        boolean runs = process.filter(
+                        List.of(ProcessState.RUNNING, ProcessState.STARTING, ProcessState.PAUSED)::contains)
+                .isPresent();
+        boolean isStopped = process.filter(List.of(ProcessState.STOPPED, ProcessState.FAILED)::contains)
+                .isPresent();
         Nodes.show(start, isLocal && isStopped);
         Nodes.show(stop, isLocal && !isStopped);
         Nodes.show(kill, isLocal && !isStopped);
@@ -200,21 +181,16 @@ final class MemberCardView extends VBox {
             case ISOLATED -> new Look(Icon.STALE, texts.get("role.isolated"), "leaderless");
             case UNSTARTED -> new Look(Icon.STARTING, texts.get("role.unstarted"), "starting");
             case DOWN ->
-                    new Look(
-                            Icon.DOWN,
-                            card.isProcess(ProcessState.RUNNING)
-                                    ? texts.get("role.silent")
-                                    : downWord(card.member()),
-                            "down");
+                new Look(
+                        Icon.DOWN,
+                        card.isProcess(ProcessState.RUNNING) ? texts.get("role.silent") : downWord(card.member()),
+                        "down");
         };
     }
 
     private String downWord(MemberView member) {
         return member.downSince()
-                .map(since ->
-                        texts.get(
-                                "role.downSince",
-                                Durations.text(Duration.between(since, clock.instant()))))
+                .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, clock.instant()))))
                 .orElseGet(() -> texts.get("role.down"));
     }
 

@@ -27,22 +27,20 @@ enum MemberCommand {
      *
      * @param process what its process does
      */
-    static List<MemberCommand> possible(
-            Optional<ProcessState> process, MemberView.Standing standing) {
+    static List<MemberCommand> possible(Optional<ProcessState> process, MemberView.Standing standing) {
         if (process.isEmpty()) {
             return List.of();
         }
-        List<MemberCommand> now =
-                switch (process.get()) {
-                    case STOPPED, FAILED -> List.of(START);
-                    case STARTING -> List.of(STOP, KILL);
-                    case RUNNING ->
-                            standing == MemberView.Standing.FOLLOWER
-                                    ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
-                                    : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
-                    case PAUSED -> List.of(RESUME, STOP, KILL);
-                    case STOPPING -> List.of();
-                };
+        List<MemberCommand> now = switch (process.get()) {
+            case STOPPED, FAILED -> List.of(START);
+            case STARTING -> List.of(STOP, KILL);
+            case RUNNING ->
+                standing == MemberView.Standing.FOLLOWER
+                        ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
+                        : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
+            case PAUSED -> List.of(RESUME, STOP, KILL);
+            case STOPPING -> List.of();
+        };
         return Stream.concat(now.stream(), ALWAYS.stream()).toList();
     }
 }

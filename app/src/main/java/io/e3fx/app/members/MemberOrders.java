@@ -45,21 +45,15 @@ final class MemberOrders {
             case HEAL -> model.carryOut(new Order.Heal(Optional.of(member)));
             case LOG -> showLog.accept(member);
             case WIPE ->
-                    ask(
-                            window,
-                            question("wipeMember", Icon.REFRESH, SureDialog.Tone.DANGER, member),
-                            new Order.Wipe(member));
+                ask(
+                        window,
+                        question("wipeMember", Icon.REFRESH, SureDialog.Tone.DANGER, member),
+                        new Order.Wipe(member));
             case REMOVE -> {
                 int left = size() - 1;
                 ask(
                         window,
-                        question(
-                                "removeMember",
-                                Icon.DELETE,
-                                SureDialog.Tone.DANGER,
-                                member,
-                                left,
-                                majority(left)),
+                        question("removeMember", Icon.DELETE, SureDialog.Tone.DANGER, member, left, majority(left)),
                         new Order.Remove(member));
             }
         }
@@ -82,8 +76,7 @@ final class MemberOrders {
         return members / 2 + 1;
     }
 
-    private SureDialog.Question question(
-            String name, Icon icon, SureDialog.Tone tone, Object... facts) {
+    private SureDialog.Question question(String name, Icon icon, SureDialog.Tone tone, Object... facts) {
         return new SureDialog.Question(
                 icon,
                 texts.get(name + ".title", facts),
@@ -94,14 +87,10 @@ final class MemberOrders {
 
     /** The dialog goes at once: the cards show how the work goes on, and a refusal is told in the window. */
     private void ask(Window window, SureDialog.Question question, Order order) {
-        new SureDialog(
-                        window,
-                        question,
-                        texts,
-                        done -> {
-                            done.accept(Optional.empty());
-                            model.carryOut(order);
-                        })
+        new SureDialog(window, question, texts, done -> {
+                    done.accept(Optional.empty());
+                    model.carryOut(order);
+                })
                 .show();
     }
 }

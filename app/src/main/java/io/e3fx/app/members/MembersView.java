@@ -67,27 +67,17 @@ public final class MembersView extends VBox implements AutoCloseable {
         orders = new MemberOrders(model, showLog, texts);
         setId("members");
         getStyleClass().add("members");
-        add =
-                Nodes.button(
-                        Icon.ADD,
-                        texts.get("members.add"),
-                        () -> orders.add(getScene().getWindow()),
-                        Styles.SMALL);
+        add = Nodes.button(
+                Icon.ADD, texts.get("members.add"), () -> orders.add(getScene().getWindow()), Styles.SMALL);
         add.setId("add-member");
-        stopAll =
-                Nodes.button(Icon.STOP, texts.get("members.stopAll"), model::stopAll, Styles.SMALL);
+        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), model::stopAll, Styles.SMALL);
         stopAll.setId("stop-all");
-        fold =
-                Nodes.button(
-                        Icon.CHEVRON_DOWN,
-                        texts.get("members.title"),
-                        () ->
-                                visibility.set(
-                                        scroll.isVisible()
-                                                ? CardsVisibility.FOLDED
-                                                : CardsVisibility.OPEN),
-                        Styles.FLAT,
-                        "section-title");
+        fold = Nodes.button(
+                Icon.CHEVRON_DOWN,
+                texts.get("members.title"),
+                () -> visibility.set(scroll.isVisible() ? CardsVisibility.FOLDED : CardsVisibility.OPEN),
+                Styles.FLAT,
+                "section-title");
         fold.setId("fold-members");
         HBox title = new HBox(fold, leader, term, quorum, etcdIndex, Nodes.spacer(), add, stopAll);
         title.setAlignment(Pos.CENTER_LEFT);
@@ -98,11 +88,10 @@ public final class MembersView extends VBox implements AutoCloseable {
         scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
         getChildren().addAll(title, scroll);
         subscriptions.add(model.cardsProperty().subscribe(this::show));
-        ObservableValue<Boolean> isLow =
-                sceneProperty()
-                        .flatMap(Scene::heightProperty)
-                        .map(height -> height.doubleValue() < LEAST_HEIGHT_FOR_CARDS)
-                        .orElse(false);
+        ObservableValue<Boolean> isLow = sceneProperty()
+                .flatMap(Scene::heightProperty)
+                .map(height -> height.doubleValue() < LEAST_HEIGHT_FOR_CARDS)
+                .orElse(false);
         subscriptions.add(visibility.subscribe(now -> fold(now, isLow.getValue())));
         subscriptions.add(isLow.subscribe(now -> fold(visibility.get(), now)));
     }
@@ -129,10 +118,9 @@ public final class MembersView extends VBox implements AutoCloseable {
 
     private void show(List<MembersViewModel.Card> shown) {
         List<String> names = shown.stream().map(card -> card.member().name()).toList();
-        List<String> present =
-                cards.getChildren().stream()
-                        .map(card -> ((MemberCardView) card).memberName())
-                        .toList();
+        List<String> present = cards.getChildren().stream()
+                .map(card -> ((MemberCardView) card).memberName())
+                .toList();
         if (!names.equals(present)) {
             cards.getChildren().setAll(names.stream().map(this::card).toList());
         }
@@ -143,18 +131,16 @@ public final class MembersView extends VBox implements AutoCloseable {
     }
 
     private String down(ClusterView cluster) {
-        String names =
-                cluster.members().stream()
-                        .filter(member -> !member.standing().isUp())
-                        .map(MemberView::name)
-                        .collect(Collectors.joining(", "));
+        String names = cluster.members().stream()
+                .filter(member -> !member.standing().isUp())
+                .map(MemberView::name)
+                .collect(Collectors.joining(", "));
         return names.isEmpty() ? "" : texts.get("members.quorum.without", names);
     }
 
     private MemberCardView card(String name) {
-        MemberMenu menu =
-                new MemberMenu(
-                        name, command -> orders.give(command, name, getScene().getWindow()), texts);
+        MemberMenu menu = new MemberMenu(
+                name, command -> orders.give(command, name, getScene().getWindow()), texts);
         MemberCardView card = new MemberCardView(name, model, menu, copyUrl, texts, clock);
         HBox.setHgrow(card, Priority.ALWAYS);
         return card;
@@ -169,8 +155,7 @@ public final class MembersView extends VBox implements AutoCloseable {
             return texts.get("members.asking");
         }
         boolean isUntold =
-                cluster.members().stream()
-                        .anyMatch(member -> member.standing() == MemberView.Standing.UNTOLD);
+                cluster.members().stream().anyMatch(member -> member.standing() == MemberView.Standing.UNTOLD);
         return texts.get(isUntold ? "members.leaderUntold" : "members.noLeader");
     }
 
@@ -179,8 +164,7 @@ public final class MembersView extends VBox implements AutoCloseable {
         leader.setText(leader(cluster));
         term.setText(texts.get("members.term", Texts.number(cluster.raftTerm().orElse(0))));
         quorum.setText(
-                texts.get("members.quorum", cluster.upCount(), cluster.members().size())
-                        + down(cluster));
+                texts.get("members.quorum", cluster.upCount(), cluster.members().size()) + down(cluster));
         etcdIndex.setText(
                 texts.get("members.etcdIndex", Texts.number(cluster.etcdIndex().orElse(0))));
         Nodes.show(term, cluster.raftTerm().isPresent());

@@ -17,8 +17,7 @@ public final class MembersViewModel {
      * @param process what its process does, for members on this machine
      * @param failure why that has ended by itself or could not be started, and its log
      */
-    public record Card(
-            MemberView member, Optional<ProcessState> process, Optional<String> failure) {
+    public record Card(MemberView member, Optional<ProcessState> process, Optional<String> failure) {
 
         /** Whether its process on this machine does this. */
         public boolean isProcess(ProcessState state) {
@@ -32,8 +31,7 @@ public final class MembersViewModel {
     }
 
     private final MemberActions actions;
-    private final ReadOnlyObjectWrapper<ClusterView> cluster =
-            new ReadOnlyObjectWrapper<>(ClusterView.NOTHING);
+    private final ReadOnlyObjectWrapper<ClusterView> cluster = new ReadOnlyObjectWrapper<>(ClusterView.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
     /** Members on which these actions are possible. */
@@ -60,14 +58,9 @@ public final class MembersViewModel {
     public void accept(List<ClusterView> views) {
         ClusterView newest = views.getLast();
         cluster.set(newest);
-        cards.set(
-                newest.members().stream()
-                        .map(member ->
-                                new Card(
-                                        member,
-                                        actions.process(member.name()),
-                                        actions.failure(member.name())))
-                        .toList());
+        cards.set(newest.members().stream()
+                .map(member -> new Card(member, actions.process(member.name()), actions.failure(member.name())))
+                .toList());
     }
 
     /** Looks at the processes again. */

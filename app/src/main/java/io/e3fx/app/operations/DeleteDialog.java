@@ -49,8 +49,7 @@ final class DeleteDialog extends RequestDialog {
     }
 
     /** Counting ends here: whoever removes more will not check the number. */
-    private static final SubtreeReader.Bounds COUNTED =
-            new SubtreeReader.Bounds(100_000, 256L << 20);
+    private static final SubtreeReader.Bounds COUNTED = new SubtreeReader.Bounds(100_000, 256L << 20);
 
     private static final int NAMED = 6;
 
@@ -63,19 +62,12 @@ final class DeleteDialog extends RequestDialog {
     private OptionalLong revision = OptionalLong.empty();
 
     /** Asks whether to remove the keys as they were read, and the directories with all below them. */
-    DeleteDialog(
-            Window owner,
-            List<KeyNode> nodes,
-            KeyAccess access,
-            PageContext context,
-            Actions actions) {
+    DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
         super(
                 owner,
                 Icon.DELETE,
                 context.texts().get(name(nodes, "title"), nodes.size()),
-                button(
-                        context.texts().get(name(nodes, "action"), nodes.size()),
-                        ButtonBar.ButtonData.OK_DONE),
+                button(context.texts().get(name(nodes, "action"), nodes.size()), ButtonBar.ButtonData.OK_DONE),
                 button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.nodes = List.copyOf(nodes);
         this.access = access;
@@ -95,11 +87,8 @@ final class DeleteDialog extends RequestDialog {
         if (nodes.stream().anyMatch(KeyNode::isDirectory)) {
             count();
         } else if (isOneKey()) {
-            sentence.setText(
-                    context.texts()
-                            .get(
-                                    "delete.key.sentence",
-                                    Texts.number(nodes.getFirst().modifiedIndex())));
+            sentence.setText(context.texts()
+                    .get("delete.key.sentence", Texts.number(nodes.getFirst().modifiedIndex())));
         } else {
             sentence.setText(context.texts().get("delete.keys.sentence"));
         }
@@ -179,17 +168,12 @@ final class DeleteDialog extends RequestDialog {
             }
             switch (reader.read(node.key(), isClosed::get, _ -> {})) {
                 case SubtreeReader.Result.Read(Subtree subtree) -> {
-                    keys +=
-                            (int)
-                                    subtree.nodes().stream()
-                                            .filter(key ->
-                                                    !key.isDirectory()
-                                                            && key.modifiedIndex() <= maxRevision)
-                                            .count();
+                    keys += (int) subtree.nodes().stream()
+                            .filter(key -> !key.isDirectory() && key.modifiedIndex() <= maxRevision)
+                            .count();
                     directories += subtree.directoryCount() - 1;
                     isUndoable &=
-                            subtree.nodes().size() <= kept.maxNodes()
-                                    && subtree.valueBytes() <= kept.maxValueBytes();
+                            subtree.nodes().size() <= kept.maxNodes() && subtree.valueBytes() <= kept.maxValueBytes();
                 }
                 case SubtreeReader.Result.TooLarge(int seen) -> {
                     return new Counted.Many(keys + directories + seen);
@@ -214,15 +198,13 @@ final class DeleteDialog extends RequestDialog {
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
                         texts.get(
-                                isAllOrNothing
-                                        ? "delete.directory.large"
-                                        : "delete.directory.sentence",
+                                isAllOrNothing ? "delete.directory.large" : "delete.directory.sentence",
                                 keys,
                                 directories),
                         texts.get(isUndoable ? "delete.undoable" : "delete.final"));
             }
             case Counted.Many(int seen) ->
-                    texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
+                texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
             case Counted.Not(String why) -> why;
         };
     }
@@ -234,8 +216,7 @@ final class DeleteDialog extends RequestDialog {
                 actions.deleted(nodes.getFirst());
             }
             case WriteResult.Conflict _ -> refuse(context.texts().get("delete.conflict"));
-            case WriteResult.NotDone notDone ->
-                    refuse(context.sentences().apply(notDone.problem()));
+            case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
             case WriteResult.Unknown _ -> refuse(context.texts().get("problem.unknown"));
         }
     }

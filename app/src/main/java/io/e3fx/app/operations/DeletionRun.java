@@ -28,8 +28,7 @@ public final class DeletionRun implements Job {
     }
 
     /** The same, but keys in the directories that were written after the previewed v3 revision are kept and reported. */
-    public DeletionRun(
-            KeyAccess keys, List<KeyNode> nodes, OptionalLong revision, OperationLimits limits) {
+    public DeletionRun(KeyAccess keys, List<KeyNode> nodes, OptionalLong revision, OperationLimits limits) {
         this.revision = revision;
         this.keys = keys;
         this.nodes = List.copyOf(nodes);
@@ -44,12 +43,10 @@ public final class DeletionRun implements Job {
     }
 
     private void remove(KeyNode node, TaskSteps steps) {
-        WriteResult result =
-                keys.write(
-                        node.isDirectory()
-                                ? new Write.DeleteTree(node.key(), revision)
-                                : new Write.DeleteIf(
-                                        node.key(), Condition.prevIndex(node.modifiedIndex())));
+        WriteResult result = keys.write(
+                node.isDirectory()
+                        ? new Write.DeleteTree(node.key(), revision)
+                        : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex())));
         if (result instanceof WriteResult.Done) {
             steps.done();
         } else if (result instanceof WriteResult.Conflict && node.isDirectory()) {
@@ -63,16 +60,14 @@ public final class DeletionRun implements Job {
     private void removeUnchanged(KeyNode directory, TaskSteps steps) {
         String path = directory.key();
         switch (new SubtreeReader(keys, limits.planned()).read(path, steps::isOver, _ -> {})) {
-            case SubtreeReader.Result.Read(Subtree now) when now.keyCount() > 0 ->
-                    removeUnchanged(
-                            now.nodes().stream().filter(node -> !node.isDirectory()).toList(),
-                            steps);
-            case SubtreeReader.Result.Read _, SubtreeReader.Result.TooLarge _ ->
-                    steps.left(changed(directory));
+            case SubtreeReader.Result.Read(Subtree now)
+            when now.keyCount() > 0 ->
+                removeUnchanged(
+                        now.nodes().stream().filter(node -> !node.isDirectory()).toList(), steps);
+            case SubtreeReader.Result.Read _, SubtreeReader.Result.TooLarge _ -> steps.left(changed(directory));
             case SubtreeReader.Result.Missing _ ->
-                    steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
-            case SubtreeReader.Result.Failed(var problem) ->
-                    steps.left(new TaskFailure.Failed(path, problem));
+                steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
+            case SubtreeReader.Result.Failed(var problem) -> steps.left(new TaskFailure.Failed(path, problem));
             case SubtreeReader.Result.Cancelled _ -> {}
         }
     }

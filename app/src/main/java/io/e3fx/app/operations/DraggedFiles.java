@@ -45,13 +45,10 @@ final class DraggedFiles implements AutoCloseable {
         underWay.unsubscribe();
         forget();
         isUnderWay = true;
-        underWay =
-                background.runInterruptibly(
-                        () -> make(List.copyOf(wanted)),
-                        made -> {
-                            prepared = made;
-                            isUnderWay = false;
-                        });
+        underWay = background.runInterruptibly(() -> make(List.copyOf(wanted)), made -> {
+            prepared = made;
+            isUnderWay = false;
+        });
     }
 
     /** Whether files are being made. */
@@ -90,9 +87,8 @@ final class DraggedFiles implements AutoCloseable {
     private Prepared make(List<String> wanted) {
         try {
             Path folder = Files.createTempDirectory(home(), "keys");
-            List<Path> files =
-                    OutgoingFiles.write(
-                            keys, wanted, folder, () -> Thread.currentThread().isInterrupted());
+            List<Path> files = OutgoingFiles.write(
+                    keys, wanted, folder, () -> Thread.currentThread().isInterrupted());
             return new Prepared(Set.copyOf(wanted), folder, files);
         } catch (IOException _) {
             // The paths are dragged all the same, as text.

@@ -35,8 +35,7 @@ public final class FileSurvey {
     private long bytes;
 
     /** Of these, at most as many as the limits allow at once. */
-    public FileSurvey(
-            List<Path> dropped, KeyAccess keys, OperationLimits limits, InstantSource clock) {
+    public FileSurvey(List<Path> dropped, KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this.survey = new TransferSurvey(keys, limits, clock);
         this.limits = limits;
         this.clock = clock;
@@ -54,8 +53,7 @@ public final class FileSurvey {
     }
 
     /** Reads the files, then what is where they shall go; waits. */
-    public TransferSurvey.Result survey(
-            Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress) {
+    public TransferSurvey.Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress) {
         Instant began = clock.instant();
         leftOut.clear();
         count = 0;
@@ -93,8 +91,7 @@ public final class FileSurvey {
                     nodes.add(node(key, Optional.of(text)));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
-                case Content.TooLarge _, Content.NotText _, Content.Unreadable _ ->
-                        leftOut.add(key.substring(1));
+                case Content.TooLarge _, Content.NotText _, Content.Unreadable _ -> leftOut.add(key.substring(1));
             }
             return;
         }
@@ -113,7 +110,6 @@ public final class FileSurvey {
     }
 
     private static KeyNode node(String key, Optional<String> value) {
-        return new KeyNode(
-                key, value, value.isEmpty(), Optional.empty(), Optional.empty(), List.of(), 0, 0);
+        return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 }

@@ -34,11 +34,10 @@ public final class LocalFiles {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             return bytes.length > maxBytes
                     ? new Content.TooLarge(maxBytes)
-                    : new Content.Text(
-                            StandardCharsets.UTF_8
-                                    .newDecoder()
-                                    .decode(ByteBuffer.wrap(bytes))
-                                    .toString());
+                    : new Content.Text(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString());
         } catch (CharacterCodingException _) {
             return new Content.NotText();
         } catch (IOException failure) {

@@ -83,19 +83,12 @@ public final class NewNodeDialog extends RequestDialog {
      * @param made told the path of what was made
      */
     public NewNodeDialog(
-            Window owner,
-            Kind kind,
-            Place place,
-            KeyAccess access,
-            PageContext context,
-            Consumer<String> made) {
+            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<String> made) {
         super(
                 owner,
                 kind.icon,
                 context.texts().get("new." + kind.text + ".title"),
-                button(
-                        context.texts().get("new." + kind.text + ".action"),
-                        ButtonBar.ButtonData.OK_DONE),
+                button(context.texts().get("new." + kind.text + ".action"), ButtonBar.ButtonData.OK_DONE),
                 button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.owner = owner;
         this.kind = kind;
@@ -113,16 +106,11 @@ public final class NewNodeDialog extends RequestDialog {
         value.setPrefRowCount(6);
         value.getStyleClass().add("code-input");
         ttl.setId("new-ttl");
-        ttl.setPromptText(
-                text(connection.api() == ApiVersion.V3 ? "new.ttl.prompt.v3" : "new.ttl.prompt"));
+        ttl.setPromptText(text(connection.api() == ApiVersion.V3 ? "new.ttl.prompt.v3" : "new.ttl.prompt"));
         content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
-        boolean mayLackSlash =
-                connection.api() == ApiVersion.V3 && connection.separator() == KeyNames.SLASH;
+        boolean mayLackSlash = connection.api() == ApiVersion.V3 && connection.separator() == KeyNames.SLASH;
         if (isInOrder || mayLackSlash) {
-            Label remark =
-                    Nodes.label(
-                            text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"),
-                            "dialog-sentence");
+            Label remark = Nodes.label(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
             remark.setWrapText(true);
             remark.setMinHeight(Label.USE_PREF_SIZE);
             content().getChildren().add(remark);
@@ -142,8 +130,7 @@ public final class NewNodeDialog extends RequestDialog {
     protected void send() {
         String typed = path.getText().strip();
         String key = connection.path(typed);
-        boolean isNameMissing =
-                typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
+        boolean isNameMissing = typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
         if (isNameMissing && kind != Kind.IN_ORDER) {
             refuse(text("new.path.missing"));
             path.requestFocus();
@@ -175,16 +162,14 @@ public final class NewNodeDialog extends RequestDialog {
                 made.accept(event.node().key());
             }
             case WriteResult.Conflict _ -> refuse(text("problem.101"));
-            case WriteResult.NotDone notDone ->
-                    refuse(context.sentences().apply(notDone.problem()));
+            case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
             case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
         }
     }
 
     private Optional<Ttl> time() {
         String typed = ttl.getText().strip();
-        Optional<Long> lease =
-                connection.api() == ApiVersion.V3 ? Lease.id(typed) : Optional.empty();
+        Optional<Long> lease = connection.api() == ApiVersion.V3 ? Lease.id(typed) : Optional.empty();
         if (lease.isPresent()) {
             return Optional.of(new Ttl.OnLease(lease.get()));
         }
@@ -193,8 +178,7 @@ public final class NewNodeDialog extends RequestDialog {
 
     private VBox valueField() {
         VBox field = field(text("new.value"), value);
-        Button fromFile =
-                Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
+        Button fromFile = Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
         fromFile.setId("new-from-file");
         HBox foot = new HBox(Nodes.spacer(), fromFile);
         foot.setAlignment(Pos.CENTER_LEFT);
@@ -208,8 +192,7 @@ public final class NewNodeDialog extends RequestDialog {
         File file = chooser.showOpenDialog(owner);
         if (file != null) {
             int maxBytes = OperationCommands.limits().maxFileBytes();
-            context.background()
-                    .run(() -> LocalFiles.read(file.toPath(), maxBytes), this::takeFile);
+            context.background().run(() -> LocalFiles.read(file.toPath(), maxBytes), this::takeFile);
         }
     }
 
@@ -220,10 +203,10 @@ public final class NewNodeDialog extends RequestDialog {
                 refuse("");
             }
             case LocalFiles.Content.TooLarge(int maxBytes) ->
-                    refuse(context.texts().get("file.tooLarge", maxBytes / 1024));
+                refuse(context.texts().get("file.tooLarge", maxBytes / 1024));
             case LocalFiles.Content.NotText _ -> refuse(text("file.notText"));
             case LocalFiles.Content.Unreadable(String details) ->
-                    refuse(context.texts().get("file.unreadable", details));
+                refuse(context.texts().get("file.unreadable", details));
         }
     }
 

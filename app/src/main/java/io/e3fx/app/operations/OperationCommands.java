@@ -90,12 +90,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         boolean isOne = transfer.routes().size() == 1;
-        ask(
-                new TransferDialog.Question(
-                        activity(kind),
-                        transfer.routes().stream().map(Transfer.Route::source).toList(),
-                        isOne ? transfer.routes().getFirst().target() : directory,
-                        true));
+        ask(new TransferDialog.Question(
+                activity(kind),
+                transfer.routes().stream().map(Transfer.Route::source).toList(),
+                isOne ? transfer.routes().getFirst().target() : directory,
+                true));
     }
 
     /** Asks whether to remove what is chosen. */
@@ -116,14 +115,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks whether to remove these, as they are now. */
     public void deleteAll(List<String> paths) {
         List<String> wanted = withoutRoot(paths);
-        context.background()
-                .run(
-                        () -> wanted.stream().flatMap(this::read).toList(),
-                        nodes -> {
-                            if (!nodes.isEmpty()) {
-                                delete(nodes);
-                            }
-                        });
+        context.background().run(() -> wanted.stream().flatMap(this::read).toList(), nodes -> {
+            if (!nodes.isEmpty()) {
+                delete(nodes);
+            }
+        });
     }
 
     /** Asks whether to remove these, as they were read. */
@@ -131,46 +127,34 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        Together keys = access.together(new TaskLabel(Activity.WRITE, nodes.getFirst().key()));
-        new DeleteDialog(
-                        host.window(),
-                        nodes,
-                        keys,
-                        context,
-                        new DeleteDialog.Actions() {
-                            @Override
-                            public void deleted(KeyNode key) {
-                                done(
-                                        context.texts()
-                                                .get("delete.done", KeyNames.text(key.key())),
-                                        keys.number());
-                                cluster.keys().reveal(KeyPaths.parent(key.key()));
-                            }
+        Together keys =
+                access.together(new TaskLabel(Activity.WRITE, nodes.getFirst().key()));
+        new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
+                    @Override
+                    public void deleted(KeyNode key) {
+                        done(context.texts().get("delete.done", KeyNames.text(key.key())), keys.number());
+                        cluster.keys().reveal(KeyPaths.parent(key.key()));
+                    }
 
-                            @Override
-                            public Result<OptionalLong> revision() throws InterruptedException {
-                                return cluster.session().revision();
-                            }
+                    @Override
+                    public Result<OptionalLong> revision() throws InterruptedException {
+                        return cluster.session().revision();
+                    }
 
-                            @Override
-                            public void deleteAll(List<KeyNode> all, OptionalLong revision) {
-                                String first = all.getFirst().key();
-                                run(
-                                        new TaskLabel(
-                                                Activity.DELETE,
-                                                all.size() == 1 ? first : first + ", \u2026"),
-                                        together ->
-                                                new DeletionRun(together, all, revision, LIMITS),
-                                        () -> cluster.keys().reveal(KeyPaths.parent(first)));
-                            }
-                        })
+                    @Override
+                    public void deleteAll(List<KeyNode> all, OptionalLong revision) {
+                        String first = all.getFirst().key();
+                        run(
+                                new TaskLabel(Activity.DELETE, all.size() == 1 ? first : first + ", \u2026"),
+                                together -> new DeletionRun(together, all, revision, LIMITS),
+                                () -> cluster.keys().reveal(KeyPaths.parent(first)));
+                    }
+                })
                 .show();
     }
 
     private Stream<KeyNode> read(String path) {
-        return access.read(path) instanceof ReadResult.Found(KeyNode node, long _)
-                ? Stream.of(node)
-                : Stream.empty();
+        return access.read(path) instanceof ReadResult.Found(KeyNode node, long _) ? Stream.of(node) : Stream.empty();
     }
 
     @Override
@@ -203,9 +187,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             host.warn(text("files.none"));
             return;
         }
-        ask(
-                new TransferDialog.Question(Activity.FILES, survey.names(), directory, true),
-                survey::survey);
+        ask(new TransferDialog.Question(Activity.FILES, survey.names(), directory, true), survey::survey);
     }
 
     /** Asks for files, and makes keys of them where the tree stands. */
@@ -227,16 +209,15 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private void start(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         Together keys = access.together(label);
-        boolean isStarted =
-                tasks.start(
-                        label,
-                        monitor -> work.apply(keys.persistent(monitor::isCancelled)).run(monitor),
-                        report -> {
-                            tell(label, report, keys.number());
-                            if (report.isAllDone()) {
-                                whenAllDone.run();
-                            }
-                        });
+        boolean isStarted = tasks.start(
+                label,
+                monitor -> work.apply(keys.persistent(monitor::isCancelled)).run(monitor),
+                report -> {
+                    tell(label, report, keys.number());
+                    if (report.isAllDone()) {
+                        whenAllDone.run();
+                    }
+                });
         if (!isStarted) {
             host.warn(text("tasks.busy"));
         }
@@ -247,8 +228,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void tell(TaskLabel label, TaskReport report, long number) {
-        String sentence =
-                context.texts().get("tasks.told", texts.task(label), texts.report(report));
+        String sentence = context.texts().get("tasks.told", texts.task(label), texts.report(report));
         if (report.isAllDone()) {
             done(sentence, number);
         } else {
@@ -268,29 +248,20 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private void rename() {
         chosen().stream()
                 .findFirst()
-                .ifPresent(path ->
-                        ask(
-                                new TransferDialog.Question(
-                                        Activity.MOVE, List.of(path), path, false)));
+                .ifPresent(path -> ask(new TransferDialog.Question(Activity.MOVE, List.of(path), path, false)));
     }
 
     private void duplicate() {
         chosen().stream()
                 .findFirst()
-                .ifPresent(path ->
-                        ask(
-                                new TransferDialog.Question(
-                                        Activity.COPY,
-                                        List.of(path),
-                                        path + text("transfer.copy.suffix"),
-                                        false)));
+                .ifPresent(path -> ask(new TransferDialog.Question(
+                        Activity.COPY, List.of(path), path + text("transfer.copy.suffix"), false)));
     }
 
     private void askWhere(Activity activity) {
         List<String> sources = chosen();
         if (!sources.isEmpty()) {
-            String place =
-                    sources.size() == 1 ? sources.getFirst() : KeyPaths.parent(sources.getFirst());
+            String place = sources.size() == 1 ? sources.getFirst() : KeyPaths.parent(sources.getFirst());
             ask(new TransferDialog.Question(activity, sources, place, false));
         }
     }
@@ -298,17 +269,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks how long these shall live. */
     public void askTime(List<String> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
-            context.background()
-                    .run(
-                            () -> TtlRequests.firstExpiring(access, paths),
-                            first -> {
-                                switch (first) {
-                                    case Result.Done(var expiring) ->
-                                            askTime(paths, expiring.isPossible());
-                                    case Result.Failed(var problem) ->
-                                            host.warn(context.sentences().apply(problem));
-                                }
-                            });
+            context.background().run(() -> TtlRequests.firstExpiring(access, paths), first -> {
+                switch (first) {
+                    case Result.Done(var expiring) -> askTime(paths, expiring.isPossible());
+                    case Result.Failed(var problem) ->
+                        host.warn(context.sentences().apply(problem));
+                }
+            });
         }
     }
 
@@ -329,10 +296,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         String first = paths.getFirst();
-        TaskLabel label =
-                new TaskLabel(Activity.TTL, paths.size() == 1 ? first : first + ", \u2026");
-        Function<KeyAccess, Job> work =
-                keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
+        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first : first + ", \u2026");
+        Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
         page.safeguard().beforeDetaching(paths, () -> run(label, work, () -> {}));
     }
 
@@ -341,12 +306,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         String path = cluster.keys().selectedProperty().get().orElse(KeyPaths.ROOT);
-        Optional<KeyNode> shown =
-                cluster.editor()
-                        .stateProperty()
-                        .get()
-                        .shown()
-                        .filter(node -> node.key().equals(path));
+        Optional<KeyNode> shown = cluster.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> node.key().equals(path));
         new WriteDialog(page, path, shown, access).show();
     }
 
@@ -366,7 +330,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         sources,
                         sources.size() == 1
                                 ? KeyNames.in(
-                                        KeyPaths.parent(first), first, connection().separator())
+                                        KeyPaths.parent(first),
+                                        first,
+                                        connection().separator())
                                 : KeyPaths.parent(first),
                         true,
                         Optional.of(host.title(cluster))),
@@ -409,12 +375,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private void start(TransferDialog.Question question, TransferPlan plan, OnExisting onExisting) {
         String target = plan.items().getFirst().target();
-        TaskLabel label =
-                new TaskLabel(
-                        question.activity(),
-                        question.sources().getFirst()
-                                + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
-                                + (question.isOne() ? target : KeyPaths.parent(target)));
+        TaskLabel label = new TaskLabel(
+                question.activity(),
+                question.sources().getFirst()
+                        + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
+                        + (question.isOne() ? target : KeyPaths.parent(target)));
         run(
                 label,
                 keys -> new TransferRun(keys, plan, onExisting, LIMITS, context.clock()),
@@ -431,7 +396,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private static List<String> withoutRoot(List<String> keys) {
-        return Transfer.outermost(keys.stream().filter(key -> !key.equals(KeyPaths.ROOT)).toList());
+        return Transfer.outermost(
+                keys.stream().filter(key -> !key.equals(KeyPaths.ROOT)).toList());
     }
 
     private static Activity activity(Transfer.Kind kind) {

@@ -11,8 +11,7 @@ import io.e3fx.app.session.SubtreeReader;
  * @param maxFiles that are dropped at once
  * @param maxFileBytes of one file; a larger value makes every member and watcher slow
  */
-public record OperationLimits(
-        SubtreeReader.Bounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
+public record OperationLimits(SubtreeReader.Bounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
 
     public OperationLimits {
         if (requestsInFlight < 1 || maxFiles < 1 || maxFileBytes < 1) {

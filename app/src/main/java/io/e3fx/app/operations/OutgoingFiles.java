@@ -35,8 +35,7 @@ public final class OutgoingFiles {
      * @return one file or folder for each; none at all if something could not be read, is too much, or has lost bytes
      * @throws IOException if the disk does not take it
      */
-    public static List<Path> write(
-            KeyAccess keys, List<String> paths, Path folder, BooleanSupplier isCancelled)
+    public static List<Path> write(KeyAccess keys, List<String> paths, Path folder, BooleanSupplier isCancelled)
             throws IOException {
         List<Subtree> subtrees = new ArrayList<>();
         int nodes = 0;
@@ -60,8 +59,7 @@ public final class OutgoingFiles {
         return written;
     }
 
-    private static Optional<Subtree> read(
-            KeyAccess keys, String path, BooleanSupplier isCancelled) {
+    private static Optional<Subtree> read(KeyAccess keys, String path, BooleanSupplier isCancelled) {
         return new SubtreeReader(keys, MOST).read(path, isCancelled, _ -> {})
                                 instanceof SubtreeReader.Result.Read(Subtree subtree)
                         && subtree.nodes().stream()

@@ -27,13 +27,8 @@ final class PlanPane extends VBox {
         this.texts = texts;
         getStyleClass().add("plan");
         getChildren()
-                .add(
-                        sentence(
-                                texts.get(
-                                        "plan.summary",
-                                        plan.keyCount(),
-                                        plan.directoryCount(),
-                                        Texts.number(plan.valueBytes()))));
+                .add(sentence(texts.get(
+                        "plan.summary", plan.keyCount(), plan.directoryCount(), Texts.number(plan.valueBytes()))));
         ListView<Item> items = new ListView<>(FXCollections.observableList(plan.items()));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
@@ -63,21 +58,17 @@ final class PlanPane extends VBox {
         if (!plan.leftOut().isEmpty()) {
             int named = Math.min(plan.leftOut().size(), 3);
             getChildren()
-                    .add(
-                            sentence(
-                                    texts.get(
-                                            "plan.leftOut",
-                                            plan.leftOut().size(),
-                                            String.join(", ", plan.leftOut().subList(0, named)))));
+                    .add(sentence(texts.get(
+                            "plan.leftOut",
+                            plan.leftOut().size(),
+                            String.join(", ", plan.leftOut().subList(0, named)))));
         }
         if (plan.directoryCount() > 0 && !isFiles) {
             getChildren()
-                    .add(
-                            sentence(
-                                    texts.get(
-                                            plan.kind() == io.e3fx.app.operations.Transfer.Kind.MOVE
-                                                    ? "plan.hidden.move"
-                                                    : "plan.hidden.copy")));
+                    .add(sentence(texts.get(
+                            plan.kind() == io.e3fx.app.operations.Transfer.Kind.MOVE
+                                    ? "plan.hidden.move"
+                                    : "plan.hidden.copy")));
         }
     }
 
@@ -101,22 +92,18 @@ final class PlanPane extends VBox {
                 setGraphic(null);
                 return;
             }
-            String remark =
-                    switch (item.place()) {
-                        case FREE -> "";
-                        case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
-                        case BLOCKED ->
-                                "   " + ChangeTexts.inTheWay(item.existing().orElseThrow(), texts);
-                    };
+            String remark = switch (item.place()) {
+                case FREE -> "";
+                case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
+                case BLOCKED -> "   " + ChangeTexts.inTheWay(item.existing().orElseThrow(), texts);
+            };
             setText(item.target() + remark);
-            setGraphic(
-                    new IconView(
-                            switch (item.place()) {
-                                case FREE, SAME, MERGED ->
-                                        item.source().isDirectory() ? Icon.DIRECTORY : Icon.KEY;
-                                case TAKEN -> Icon.WARNING;
-                                case BLOCKED -> Icon.ERROR;
-                            }));
+            setGraphic(new IconView(
+                    switch (item.place()) {
+                        case FREE, SAME, MERGED -> item.source().isDirectory() ? Icon.DIRECTORY : Icon.KEY;
+                        case TAKEN -> Icon.WARNING;
+                        case BLOCKED -> Icon.ERROR;
+                    }));
         }
     }
 }

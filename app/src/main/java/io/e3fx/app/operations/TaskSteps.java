@@ -63,12 +63,9 @@ final class TaskSteps {
     }
 
     TaskReport report() {
-        TaskReport.End end =
-                isStopped
-                        ? TaskReport.End.STOPPED
-                        : monitor.isCancelled() && done.get() < totalCount
-                                ? TaskReport.End.CANCELLED
-                                : TaskReport.End.COMPLETE;
+        TaskReport.End end = isStopped
+                ? TaskReport.End.STOPPED
+                : monitor.isCancelled() && done.get() < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
         synchronized (failures) {
             return new TaskReport(done.get(), totalCount, failures, end);
         }
@@ -77,9 +74,8 @@ final class TaskSteps {
     /** Does each step, so many at a time, until all are done or it is over; waits for those under way. */
     <T> void each(List<T> steps, int inFlight, Consumer<? super T> step) {
         AtomicInteger next = new AtomicInteger();
-        try (ExecutorService executor =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name("operation-", 0).factory())) {
+        try (ExecutorService executor = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("operation-", 0).factory())) {
             for (int worker = 0; worker < Math.min(inFlight, steps.size()); worker++) {
                 executor.execute(() -> {
                     int i = next.getAndIncrement();
@@ -97,16 +93,15 @@ final class TaskSteps {
      *
      * @param wanted what should have been there afterwards
      */
-    static TaskFailure trouble(
-            KeyAccess keys, String key, Optional<KeyNode> wanted, WriteResult result) {
+    static TaskFailure trouble(KeyAccess keys, String key, Optional<KeyNode> wanted, WriteResult result) {
         return switch (result) {
             case WriteResult.Done _ -> throw new IllegalArgumentException("it was done");
             case WriteResult.Conflict _ -> changed(keys, key, wanted);
             case WriteResult.Unknown _ -> new TaskFailure.Unknown(key);
             case WriteResult.NotDone(Problem problem) ->
-                    problem instanceof Problem.Refused(var error)
-                            ? refused(keys, key, wanted, error.errorCode().orElse(0), problem)
-                            : new TaskFailure.Failed(key, problem);
+                problem instanceof Problem.Refused(var error)
+                        ? refused(keys, key, wanted, error.errorCode().orElse(0), problem)
+                        : new TaskFailure.Failed(key, problem);
         };
     }
 
@@ -122,9 +117,7 @@ final class TaskSteps {
 
     private static TaskFailure changed(KeyAccess keys, String key, Optional<KeyNode> wanted) {
         Optional<KeyNode> now =
-                keys.read(key) instanceof ReadResult.Found(KeyNode node, long _)
-                        ? Optional.of(node)
-                        : Optional.empty();
+                keys.read(key) instanceof ReadResult.Found(KeyNode node, long _) ? Optional.of(node) : Optional.empty();
         return new TaskFailure.Changed(key, wanted, now);
     }
 }

@@ -79,8 +79,7 @@ final class TransferDialog extends RequestDialog {
 
     /** Reads what a transfer means; waits. */
     interface Survey {
-        TransferSurvey.Result survey(
-                Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress);
+        TransferSurvey.Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress);
     }
 
     private final Question question;
@@ -127,13 +126,7 @@ final class TransferDialog extends RequestDialog {
                 .getChildren()
                 .addAll(
                         sources(),
-                        field(
-                                context.texts()
-                                        .get(
-                                                question.isOne()
-                                                        ? "transfer.path"
-                                                        : "transfer.directory"),
-                                place),
+                        field(context.texts().get(question.isOne() ? "transfer.path" : "transfer.directory"), place),
                         shown);
         onClosed(() -> isClosed.set(true));
     }
@@ -141,13 +134,13 @@ final class TransferDialog extends RequestDialog {
     private static String title(Question question, Texts texts) {
         int count = question.sources().size();
         if (question.elsewhere().isPresent()) {
-            return texts.get("transfer.takeOver.title", count, question.elsewhere().get());
+            return texts.get(
+                    "transfer.takeOver.title", count, question.elsewhere().get());
         }
         return switch (question.activity()) {
             case MOVE -> texts.get("transfer.move.title", count);
             case FILES -> texts.get("transfer.files.title", count);
-            case COPY, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO ->
-                    texts.get("transfer.copy.title", count);
+            case COPY, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO -> texts.get("transfer.copy.title", count);
         };
     }
 
@@ -179,12 +172,10 @@ final class TransferDialog extends RequestDialog {
         VBox lines = new VBox();
         question.sources().stream()
                 .limit(4)
-                .forEach(source ->
-                        lines.getChildren().add(Nodes.label(KeyNames.text(source), "dialog-path")));
+                .forEach(source -> lines.getChildren().add(Nodes.label(KeyNames.text(source), "dialog-path")));
         int more = question.sources().size() - 4;
         if (more > 0) {
-            lines.getChildren()
-                    .add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
+            lines.getChildren().add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
         }
         return lines;
     }
@@ -214,19 +205,13 @@ final class TransferDialog extends RequestDialog {
         shown.getChildren().setAll(reading);
         context.background()
                 .run(
-                        () ->
-                                survey.survey(
-                                        transfer,
-                                        isClosed::get,
-                                        count ->
-                                                context.background()
-                                                        .mailbox()
-                                                        .post(() ->
-                                                                reading.setText(
-                                                                        context.texts()
-                                                                                .get(
-                                                                                        "transfer.read",
-                                                                                        count)))),
+                        () -> survey.survey(
+                                transfer,
+                                isClosed::get,
+                                count -> context.background()
+                                        .mailbox()
+                                        .post(() ->
+                                                reading.setText(context.texts().get("transfer.read", count)))),
                         this::surveyed);
     }
 
@@ -244,11 +229,11 @@ final class TransferDialog extends RequestDialog {
                 }
             }
             case TransferSurvey.Result.TooLarge(int nodes) ->
-                    refuse(context.texts().get("transfer.tooLarge", nodes));
+                refuse(context.texts().get("transfer.tooLarge", nodes));
             case TransferSurvey.Result.Missing(String key) ->
-                    refuse(context.texts().get("problem.100", key));
+                refuse(context.texts().get("problem.100", key));
             case TransferSurvey.Result.Failed(var problem) ->
-                    refuse(context.sentences().apply(problem));
+                refuse(context.sentences().apply(problem));
             case TransferSurvey.Result.Cancelled _ -> refuse("");
         }
     }
@@ -258,7 +243,8 @@ final class TransferDialog extends RequestDialog {
         planned = Optional.of(pane);
         shown.getChildren().setAll(pane);
         if (!plan.damaged().isEmpty()) {
-            allTheSame.setText(context.texts().get("transfer.lost", plan.damaged().size()));
+            allTheSame.setText(
+                    context.texts().get("transfer.lost", plan.damaged().size()));
             allTheSame.setWrapText(true);
             allTheSame.setMinHeight(CheckBox.USE_PREF_SIZE);
             allTheSame.setSelected(false);
@@ -266,13 +252,8 @@ final class TransferDialog extends RequestDialog {
             shown.getChildren().add(allTheSame);
         }
         int free = plan.keyCount() - plan.count(Place.BLOCKED) - plan.count(Place.SAME);
-        action().setText(
-                        context.texts()
-                                .get(
-                                        question.isMove()
-                                                ? "transfer.move.action"
-                                                : "transfer.copy.action",
-                                        Math.max(0, free)));
+        action().setText(context.texts()
+                .get(question.isMove() ? "transfer.move.action" : "transfer.copy.action", Math.max(0, free)));
         fit();
         action().requestFocus();
     }

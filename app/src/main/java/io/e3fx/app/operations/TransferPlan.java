@@ -20,8 +20,7 @@ import java.util.Set;
  * @param readAt when it was read, for times to live
  * @param leftOut files that can not become values: too large, no text, not readable
  */
-public record TransferPlan(
-        Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
+public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
 
     /** What is at a place where something shall be made. */
     public enum Place {
@@ -63,11 +62,7 @@ public record TransferPlan(
      * @param sources what was read, in the order of the transfer's routes
      * @param existing what is at the targets, by path
      */
-    static TransferPlan of(
-            Transfer transfer,
-            List<Subtree> sources,
-            Map<String, KeyNode> existing,
-            Instant readAt) {
+    static TransferPlan of(Transfer transfer, List<Subtree> sources, Map<String, KeyNode> existing, Instant readAt) {
         List<Item> items = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
@@ -75,8 +70,7 @@ public record TransferPlan(
                 String target = route.place(node.key());
                 Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
                 items.add(
-                        transfer.kind() != Transfer.Kind.MOVE
-                                        && isSame(node, there, transfer.kind())
+                        transfer.kind() != Transfer.Kind.MOVE && isSame(node, there, transfer.kind())
                                 ? new Item(node, target, Place.SAME, Optional.empty())
                                 : item(node, target, existing));
             }
@@ -86,12 +80,11 @@ public record TransferPlan(
 
     private static Item item(KeyNode source, String target, Map<String, KeyNode> existing) {
         Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
-        Optional<KeyNode> obstacle =
-                KeyPaths.ancestors(target).stream()
-                        .map(existing::get)
-                        .filter(above -> above != null && !above.isDirectory())
-                        .findFirst()
-                        .or(() -> there.filter(node -> node.isDirectory() != source.isDirectory()));
+        Optional<KeyNode> obstacle = KeyPaths.ancestors(target).stream()
+                .map(existing::get)
+                .filter(above -> above != null && !above.isDirectory())
+                .findFirst()
+                .or(() -> there.filter(node -> node.isDirectory() != source.isDirectory()));
         if (obstacle.isPresent()) {
             return new Item(source, target, Place.BLOCKED, obstacle);
         }
@@ -105,43 +98,33 @@ public record TransferPlan(
 
     private static boolean isSame(KeyNode source, Optional<KeyNode> there, Transfer.Kind kind) {
         return !source.isDirectory()
-                && there.filter(node ->
-                                (!source.expires() && !node.expires())
-                                        || sharesLease(source, node, kind))
+                && there.filter(node -> (!source.expires() && !node.expires()) || sharesLease(source, node, kind))
                         .map(KeyNode::value)
                         .filter(source.value()::equals)
                         .isPresent();
     }
 
     private static boolean sharesLease(KeyNode source, KeyNode target, Transfer.Kind kind) {
-        return kind != Transfer.Kind.TAKE_OVER
-                && source.lease() != 0
-                && source.lease() == target.lease();
+        return kind != Transfer.Kind.TAKE_OVER && source.lease() != 0 && source.lease() == target.lease();
     }
 
     /** How many keys have a lease in another cluster, and so get a TTL here that nobody renews. */
     public int unrenewedCount() {
         return kind != Transfer.Kind.TAKE_OVER
                 ? 0
-                : (int)
-                        items.stream()
-                                .filter(item ->
-                                        item.source().lease() != 0 && item.place() != Place.BLOCKED)
-                                .count();
+                : (int) items.stream()
+                        .filter(item -> item.source().lease() != 0 && item.place() != Place.BLOCKED)
+                        .count();
     }
 
     /** How many existing keys are detached from their lease if they are replaced. */
     public int detachedCount() {
-        return (int)
-                items.stream()
-                        .filter(item -> item.place() == Place.TAKEN)
-                        .filter(item ->
-                                item.existing()
-                                        .filter(node ->
-                                                node.lease() != 0
-                                                        && !sharesLease(item.source(), node, kind))
-                                        .isPresent())
-                        .count();
+        return (int) items.stream()
+                .filter(item -> item.place() == Place.TAKEN)
+                .filter(item -> item.existing()
+                        .filter(node -> node.lease() != 0 && !sharesLease(item.source(), node, kind))
+                        .isPresent())
+                .count();
     }
 
     /** The part of the plan that makes these keys, with the directories that they are in. */
@@ -172,7 +155,9 @@ public record TransferPlan(
 
     /** How large the values are together. */
     public long valueBytes() {
-        return items.stream().mapToLong(item -> Subtree.valueBytes(item.source())).sum();
+        return items.stream()
+                .mapToLong(item -> Subtree.valueBytes(item.source()))
+                .sum();
     }
 
     /** The keys in whose values bytes are lost. */

@@ -41,11 +41,7 @@ public final class TransferRun implements Job {
 
     /** To be run once. */
     public TransferRun(
-            KeyAccess keys,
-            TransferPlan plan,
-            OnExisting onExisting,
-            OperationLimits limits,
-            InstantSource clock) {
+            KeyAccess keys, TransferPlan plan, OnExisting onExisting, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
         this.plan = plan;
         this.onExisting = onExisting;
@@ -68,10 +64,7 @@ public final class TransferRun implements Job {
         steps.each(
                 keyGroups(),
                 limits.requestsInFlight(),
-                group ->
-                        group.stream()
-                                .takeWhile(_ -> !steps.isOver())
-                                .forEachOrdered(item -> makeKey(item, steps)));
+                group -> group.stream().takeWhile(_ -> !steps.isOver()).forEachOrdered(item -> makeKey(item, steps)));
         if (isMove) {
             steps.each(keyItems(), limits.requestsInFlight(), item -> removeKey(item, steps));
             removeDirectories(steps);
@@ -80,7 +73,9 @@ public final class TransferRun implements Job {
     }
 
     private List<Item> keyItems() {
-        return plan.items().stream().filter(item -> !item.source().isDirectory()).toList();
+        return plan.items().stream()
+                .filter(item -> !item.source().isDirectory())
+                .toList();
     }
 
     /** Keys that share a lease in another cluster are written one after the other: the first grants their new lease. */
@@ -89,7 +84,8 @@ public final class TransferRun implements Job {
         Map<Long, List<Item>> byLease = new LinkedHashMap<>();
         for (Item item : keyItems()) {
             if (hasForeignLease(item.source())) {
-                byLease.computeIfAbsent(item.source().lease(), _ -> new ArrayList<>()).add(item);
+                byLease.computeIfAbsent(item.source().lease(), _ -> new ArrayList<>())
+                        .add(item);
             } else {
                 groups.add(List.of(item));
             }
@@ -114,22 +110,14 @@ public final class TransferRun implements Job {
             switch (item.place()) {
                 case MERGED -> made.add(item.source().key());
                 case BLOCKED ->
-                        steps.left(
-                                new TaskFailure.InTheWay(
-                                        item.target(), item.existing().orElseThrow()));
+                    steps.left(new TaskFailure.InTheWay(
+                            item.target(), item.existing().orElseThrow()));
                 case FREE, SAME, TAKEN ->
-                        timeLeft(item.source())
-                                .ifPresentOrElse(
-                                        ttl ->
-                                                make(
-                                                        item,
-                                                        steps,
-                                                        new Write.CreateDirectory(
-                                                                item.target(), ttl)),
-                                        () ->
-                                                steps.left(
-                                                        new TaskFailure.RanOut(
-                                                                item.source().key())));
+                    timeLeft(item.source())
+                            .ifPresentOrElse(
+                                    ttl -> make(item, steps, new Write.CreateDirectory(item.target(), ttl)),
+                                    () -> steps.left(
+                                            new TaskFailure.RanOut(item.source().key())));
             }
         }
     }
@@ -138,16 +126,12 @@ public final class TransferRun implements Job {
         Optional<Ttl> ttl = timeLeft(item.source());
         if (ttl.isEmpty()) {
             String key = item.source().key();
-            steps.left(
-                    hasForeignLease(item.source())
-                            ? new TaskFailure.UnknownTtl(key)
-                            : new TaskFailure.RanOut(key));
+            steps.left(hasForeignLease(item.source()) ? new TaskFailure.UnknownTtl(key) : new TaskFailure.RanOut(key));
             return;
         }
         String value = item.source().value().orElse("");
         switch (item.place()) {
-            case FREE, MERGED ->
-                    make(item, steps, new Write.Create(item.target(), value, ttl.get()));
+            case FREE, MERGED -> make(item, steps, new Write.Create(item.target(), value, ttl.get()));
             case TAKEN -> {
                 if (onExisting == OnExisting.OVERWRITE) {
                     Condition asSeen =
@@ -159,16 +143,15 @@ public final class TransferRun implements Job {
             }
             case SAME -> {}
             case BLOCKED ->
-                    steps.left(
-                            new TaskFailure.InTheWay(item.target(), item.existing().orElseThrow()));
+                steps.left(
+                        new TaskFailure.InTheWay(item.target(), item.existing().orElseThrow()));
         }
     }
 
     private void make(Item item, TaskSteps steps, Write write) {
-        WriteResult result =
-                plan.kind() == Transfer.Kind.RESTORE && write instanceof Write.Create
-                        ? keys.restore(write.key(), write.value(), item.source().lease())
-                        : keys.write(write);
+        WriteResult result = plan.kind() == Transfer.Kind.RESTORE && write instanceof Write.Create
+                ? keys.restore(write.key(), write.value(), item.source().lease())
+                : keys.write(write);
         if (result.isLeaseGone()) {
             steps.left(new TaskFailure.RanOut(item.source().key()));
             return;
@@ -181,11 +164,8 @@ public final class TransferRun implements Job {
             steps.done();
             return;
         }
-        TaskFailure failure =
-                TaskSteps.trouble(keys, item.target(), Optional.of(item.source()), result);
-        if (failure instanceof TaskFailure.Exists
-                && item.source().isDirectory()
-                && isDirectory(item.target())) {
+        TaskFailure failure = TaskSteps.trouble(keys, item.target(), Optional.of(item.source()), result);
+        if (failure instanceof TaskFailure.Exists && item.source().isDirectory() && isDirectory(item.target())) {
             // Someone has made it since: its content goes into it.
             made.add(item.source().key());
             steps.done();
@@ -254,10 +234,7 @@ public final class TransferRun implements Job {
         if (node.lease() != 0 || !node.expires()) {
             return Optional.of(node.sameTtl());
         }
-        Duration left =
-                node.ttl()
-                        .orElse(Duration.ZERO)
-                        .minus(Duration.between(plan.readAt(), clock.instant()));
+        Duration left = node.ttl().orElse(Duration.ZERO).minus(Duration.between(plan.readAt(), clock.instant()));
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
     }
 }

@@ -54,8 +54,7 @@ public final class TransferSurvey {
     }
 
     /** The same where what is taken is in another store than the places where it goes. */
-    public TransferSurvey(
-            KeyAccess sources, KeyAccess keys, OperationLimits limits, InstantSource clock) {
+    public TransferSurvey(KeyAccess sources, KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this.sources = sources;
         this.keys = keys;
         this.limits = limits;
@@ -70,16 +69,11 @@ public final class TransferSurvey {
         long bytes = 0;
         for (Transfer.Route route : transfer.routes()) {
             int before = nodes;
-            SubtreeReader.Bounds left =
-                    new SubtreeReader.Bounds(
-                            Math.max(1, limits.planned().maxNodes() - nodes),
-                            Math.max(1, limits.planned().maxValueBytes() - bytes));
-            SubtreeReader.Result result =
-                    new SubtreeReader(sources, left)
-                            .read(
-                                    route.source(),
-                                    isCancelled,
-                                    count -> progress.accept(before + count));
+            SubtreeReader.Bounds left = new SubtreeReader.Bounds(
+                    Math.max(1, limits.planned().maxNodes() - nodes),
+                    Math.max(1, limits.planned().maxValueBytes() - bytes));
+            SubtreeReader.Result result = new SubtreeReader(sources, left)
+                    .read(route.source(), isCancelled, count -> progress.accept(before + count));
             switch (result) {
                 case SubtreeReader.Result.Read(Subtree subtree) -> {
                     read.add(subtree);
@@ -112,8 +106,7 @@ public final class TransferSurvey {
      * @param sources for each route, directories before what is in them
      * @param began when reading began, for times to live
      */
-    public Result planned(
-            Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
+    public Result planned(Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
         Set<String> targets = new HashSet<>();
         Set<String> directories = new HashSet<>();
         Deque<String> unread = new ArrayDeque<>();
@@ -138,8 +131,7 @@ public final class TransferSurvey {
                 case ReadResult.Missing _ -> {}
                 case ReadResult.Failed(Problem.Refused(EtcdError error)) -> {
                     if (error.is(ErrorCode.NOT_A_DIRECTORY)
-                            && keys.read(error.cause().orElse(""))
-                                    instanceof ReadResult.Found(KeyNode above, long _)) {
+                            && keys.read(error.cause().orElse("")) instanceof ReadResult.Found(KeyNode above, long _)) {
                         existing.put(above.key(), above);
                     }
                     // What else is refused is told when something is made there.

@@ -52,9 +52,7 @@ final class TtlDialog extends RequestDialog {
                 owner,
                 Icon.CLOCK,
                 context.texts().get("ttl.dialog.title"),
-                button(
-                        context.texts().get("ttl.dialog.action", paths.size()),
-                        ButtonBar.ButtonData.OK_DONE),
+                button(context.texts().get("ttl.dialog.action", paths.size()), ButtonBar.ButtonData.OK_DONE),
                 button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.context = context;
         this.decided = decided;
@@ -73,19 +71,14 @@ final class TtlDialog extends RequestDialog {
         quiet.disableProperty().bind(remove.selectedProperty());
         quiet.setSelected(api == ApiVersion.V3);
         Nodes.show(quiet, api == ApiVersion.V2);
-        Label what =
-                Nodes.label(
-                        paths.size() == 1
-                                ? paths.getFirst()
-                                : context.texts().get("ttl.dialog.many", paths.size()),
-                        "dialog-path");
+        Label what = Nodes.label(
+                paths.size() == 1 ? paths.getFirst() : context.texts().get("ttl.dialog.many", paths.size()),
+                "dialog-path");
         what.setWrapText(true);
         what.setMinHeight(Label.USE_PREF_SIZE);
         VBox choices = new VBox(set, extend, remove);
         choices.getStyleClass().add("dialog-choices");
-        content()
-                .getChildren()
-                .addAll(what, choices, field(text("ttl.typed.accessible"), time), quiet);
+        content().getChildren().addAll(what, choices, field(text("ttl.typed.accessible"), time), quiet);
     }
 
     @Override
@@ -95,14 +88,10 @@ final class TtlDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        Optional<Change> change =
-                remove.isSelected()
-                        ? Optional.of(new Change.Forever())
-                        : TtlText.parse(time.getText())
-                                .map(typed ->
-                                        extend.isSelected()
-                                                ? new Change.Longer(typed)
-                                                : new Change.To(typed));
+        Optional<Change> change = remove.isSelected()
+                ? Optional.of(new Change.Forever())
+                : TtlText.parse(time.getText())
+                        .map(typed -> extend.isSelected() ? new Change.Longer(typed) : new Change.To(typed));
         if (change.isEmpty()) {
             refuse(text("ttl.wrong"));
             time.requestFocus();

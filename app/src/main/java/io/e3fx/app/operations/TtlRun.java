@@ -69,19 +69,14 @@ public final class TtlRun implements Job {
     private void change(String path, TaskSteps steps) {
         switch (keys.read(path)) {
             case ReadResult.Found(KeyNode node, long _) -> change(node, steps);
-            case ReadResult.Missing _ ->
-                    steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
-            case ReadResult.Failed failed ->
-                    steps.left(new TaskFailure.Failed(path, failed.problem()));
+            case ReadResult.Missing _ -> steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
+            case ReadResult.Failed failed -> steps.left(new TaskFailure.Failed(path, failed.problem()));
         }
     }
 
     private void change(KeyNode node, TaskSteps steps) {
         if (change instanceof Change.Longer && node.expiration().isEmpty()) {
-            steps.left(
-                    node.expires()
-                            ? new TaskFailure.UnknownTtl(node.key())
-                            : new TaskFailure.Permanent(node.key()));
+            steps.left(node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
             return;
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Forever);
@@ -101,17 +96,12 @@ public final class TtlRun implements Job {
         return switch (change) {
             case Change.To(Duration time) -> timed(node, time);
             case Change.Longer(Duration more) ->
-                    timed(
-                            node,
-                            TtlRequests.extended(
-                                    node.expiration().orElseThrow(), more, clock.instant()));
+                timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
             case Change.Forever _ -> TtlRequests.remove(node);
         };
     }
 
     private Write timed(KeyNode node, Duration time) {
-        return notice == Notice.QUIET
-                ? TtlRequests.refresh(node, time)
-                : TtlRequests.set(node, time);
+        return notice == Notice.QUIET ? TtlRequests.refresh(node, time) : TtlRequests.set(node, time);
     }
 }

@@ -77,11 +77,10 @@ final class WriteDialog extends RequestDialog {
         prevValue.setId("write-prev-value");
         ttl.setId("write-ttl");
         ttl.setPromptText(text("ttl.prompt"));
-        shown.filter(node -> !node.isDirectory())
-                .ifPresent(node -> {
-                    value.setText(node.value().orElse(""));
-                    prevIndex.setText(Long.toString(node.modifiedIndex()));
-                });
+        shown.filter(node -> !node.isDirectory()).ifPresent(node -> {
+            value.setText(node.value().orElse(""));
+            prevIndex.setText(Long.toString(node.modifiedIndex()));
+        });
         line.setWrapText(true);
         line.setId("write-line");
         line.setMinHeight(Label.USE_PREF_SIZE);
@@ -117,10 +116,9 @@ final class WriteDialog extends RequestDialog {
         switch (form().read()) {
             case WriteForm.Reading.Wrong(var fault) -> refuse(text("write.fault." + fault));
             case WriteForm.Reading.Ready(Write.DeleteTree tree) ->
-                    page.safeguard()
-                            .sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
-            case WriteForm.Reading.Ready(Write write) when replacesTtl(write) ->
-                    page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
+                page.safeguard().sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
+            case WriteForm.Reading.Ready(Write write)
+            when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
             case WriteForm.Reading.Ready(Write write) -> send(write);
         }
     }
@@ -186,10 +184,10 @@ final class WriteDialog extends RequestDialog {
                 switch (form().read()) {
                     case WriteForm.Reading.Wrong(var fault) -> text("write.fault." + fault);
                     case WriteForm.Reading.Ready(Write write) ->
-                            KeyRequests.of(page.cluster().session().access().api(), write)
-                                    .map(page.cluster().requestText()::curl)
-                                    .map(WriteDialog::shortened)
-                                    .orElseGet(() -> text("copied.line.noRequest"));
+                        KeyRequests.of(page.cluster().session().access().api(), write)
+                                .map(page.cluster().requestText()::curl)
+                                .map(WriteDialog::shortened)
+                                .orElseGet(() -> text("copied.line.noRequest"));
                 });
     }
 
@@ -201,7 +199,7 @@ final class WriteDialog extends RequestDialog {
             case WriteResult.Done(Event event) -> answer.setText(said(event));
             case WriteResult.Conflict _ -> refuse(text("write.conflict"));
             case WriteResult.NotDone(var problem) ->
-                    refuse(page.context().sentences().apply(problem));
+                refuse(page.context().sentences().apply(problem));
             case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
         }
         fit();
@@ -228,9 +226,7 @@ final class WriteDialog extends RequestDialog {
     }
 
     private static String shortened(String command) {
-        return command.length() > MOST_SHOWN
-                ? command.substring(0, MOST_SHOWN) + "\u2026"
-                : command;
+        return command.length() > MOST_SHOWN ? command.substring(0, MOST_SHOWN) + "\u2026" : command;
     }
 
     private static HBox row(VBox first, VBox second) {

@@ -91,8 +91,7 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST ->
-                    new Reading.Ready(new Write.CreateInOrder(key, value, time.orElse(Ttl.NONE)));
+            case POST -> new Reading.Ready(new Write.CreateInOrder(key, value, time.orElse(Ttl.NONE)));
             case DELETE -> new Reading.Ready(delete());
         };
     }
@@ -117,17 +116,10 @@ public record WriteForm(
         return new Reading.Ready(
                 switch (prevExist) {
                     case FALSE ->
-                            isDirectory
-                                    ? new Write.CreateDirectory(key, time)
-                                    : new Write.Create(key, value, time);
+                        isDirectory ? new Write.CreateDirectory(key, time) : new Write.Create(key, value, time);
                     case TRUE ->
-                            isDirectory
-                                    ? new Write.UpdateDirectory(key, time)
-                                    : new Write.Update(key, value, time);
-                    case ANY ->
-                            isDirectory
-                                    ? new Write.SetDirectory(key, time)
-                                    : new Write.Set(key, value, time);
+                        isDirectory ? new Write.UpdateDirectory(key, time) : new Write.Update(key, value, time);
+                    case ANY -> isDirectory ? new Write.SetDirectory(key, time) : new Write.Set(key, value, time);
                 });
     }
 
@@ -147,12 +139,9 @@ public record WriteForm(
         if (!hasIndex && prevValue.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Condition(
-                        hasIndex
-                                ? OptionalLong.of(Long.parseLong(prevIndex.strip()))
-                                : OptionalLong.empty(),
-                        prevValue.isEmpty() ? Optional.empty() : Optional.of(prevValue)));
+        return Optional.of(new Condition(
+                hasIndex ? OptionalLong.of(Long.parseLong(prevIndex.strip())) : OptionalLong.empty(),
+                prevValue.isEmpty() ? Optional.empty() : Optional.of(prevValue)));
     }
 
     private Optional<Ttl> time() {

@@ -35,8 +35,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     private static final String REPLACE_KEYS =
             System.getProperty("os.name", "").startsWith("Mac") ? "Shortcut+Alt+F" : "Shortcut+H";
 
-    public static final AppCommand NEW_KEY =
-            new AppCommand("newKey", Icon.ADD_KEY, "Shortcut+N", Place.PAGE);
+    public static final AppCommand NEW_KEY = new AppCommand("newKey", Icon.ADD_KEY, "Shortcut+N", Place.PAGE);
     public static final AppCommand NEW_DIRECTORY =
             new AppCommand("newDirectory", Icon.ADD_DIRECTORY, "Shortcut+Shift+N", Place.PAGE);
     public static final AppCommand NEW_IN_ORDER = new AppCommand("newInOrder", Place.PAGE);
@@ -44,32 +43,25 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand START_LOCAL =
             new AppCommand("startLocal", Icon.START, "Shortcut+Shift+L", Place.WINDOW);
     public static final AppCommand NEW_LOCAL = new AppCommand("newLocal", Place.WINDOW);
-    public static final AppCommand CONNECT =
-            new AppCommand("connect", Icon.CONNECT, "Shortcut+O", Place.WINDOW);
-    public static final AppCommand CLOSE_TAB =
-            new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.PAGE);
+    public static final AppCommand CONNECT = new AppCommand("connect", Icon.CONNECT, "Shortcut+O", Place.WINDOW);
+    public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.PAGE);
     public static final AppCommand OPEN_IN_TAB = new AppCommand("openInTab", Place.PAGE);
     public static final AppCommand NEXT_TAB =
             new AppCommand("nextTab", Optional.empty(), Optional.of("Ctrl+Page Down"), Place.PAGE);
     public static final AppCommand PREVIOUS_TAB =
-            new AppCommand(
-                    "previousTab", Optional.empty(), Optional.of("Ctrl+Page Up"), Place.PAGE);
+            new AppCommand("previousTab", Optional.empty(), Optional.of("Ctrl+Page Up"), Place.PAGE);
     public static final AppCommand PREFERENCES =
             new AppCommand("preferences", Icon.SETTINGS, "Shortcut+Comma", Place.WINDOW);
     public static final AppCommand QUIT =
             new AppCommand("quit", Optional.empty(), Optional.of("Shortcut+Q"), Place.WINDOW);
     public static final AppCommand COPY_PATH = new AppCommand("copyPath", Icon.COPY, Place.PAGE);
     public static final AppCommand COPY_VALUE =
-            new AppCommand(
-                    "copyValue", Optional.empty(), Optional.of("Shortcut+Shift+C"), Place.PAGE);
-    public static final AppCommand COPY_CURL =
-            new AppCommand("copyCurl", Icon.TERMINAL, "Shortcut+Alt+C", Place.PAGE);
+            new AppCommand("copyValue", Optional.empty(), Optional.of("Shortcut+Shift+C"), Place.PAGE);
+    public static final AppCommand COPY_CURL = new AppCommand("copyCurl", Icon.TERMINAL, "Shortcut+Alt+C", Place.PAGE);
     public static final AppCommand COPY_ETCDCTL = new AppCommand("copyEtcdctl", Place.PAGE);
     public static final AppCommand COPY_HTTPIE = new AppCommand("copyHttpie", Place.PAGE);
-    public static final AppCommand GO_TO =
-            new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE);
-    public static final AppCommand FIND =
-            new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE);
+    public static final AppCommand GO_TO = new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE);
+    public static final AppCommand FIND = new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE);
     public static final AppCommand REPLACE =
             new AppCommand("replace", Optional.empty(), Optional.of(REPLACE_KEYS), Place.PAGE);
     public static final AppCommand FIND_NEXT =
@@ -79,21 +71,17 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand GO_TO_LINE =
             new AppCommand("goToLine", Optional.empty(), Optional.of("Shortcut+G"), Place.PAGE);
     public static final AppCommand WRAP = new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE);
-    public static final AppCommand LAY_OUT =
-            new AppCommand("layOut", Icon.LAY_OUT, "Shift+Alt+F", Place.PAGE);
+    public static final AppCommand LAY_OUT = new AppCommand("layOut", Icon.LAY_OUT, "Shift+Alt+F", Place.PAGE);
     public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE);
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE);
     public static final AppCommand RESET_COLUMNS = new AppCommand("resetColumns", Place.PAGE);
-    public static final AppCommand REFRESH =
-            new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE);
+    public static final AppCommand REFRESH = new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE);
     public static final AppCommand OTHER_API = new AppCommand("otherApi", Place.PAGE);
-    public static final AppCommand RECONNECT =
-            new AppCommand("reconnect", Icon.RESTART, Place.PAGE);
+    public static final AppCommand RECONNECT = new AppCommand("reconnect", Icon.RESTART, Place.PAGE);
     public static final AppCommand ZOOM_IN =
             new AppCommand("zoomIn", Optional.empty(), Optional.of("Shortcut+Plus"), Place.WINDOW);
     public static final AppCommand ZOOM_OUT =
-            new AppCommand(
-                    "zoomOut", Optional.empty(), Optional.of("Shortcut+Minus"), Place.WINDOW);
+            new AppCommand("zoomOut", Optional.empty(), Optional.of("Shortcut+Minus"), Place.WINDOW);
     public static final AppCommand ZOOM_RESET =
             new AppCommand("zoomReset", Optional.empty(), Optional.of("Shortcut+0"), Place.WINDOW);
     public static final AppCommand FOCUS_TREE =
@@ -104,36 +92,27 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("focusMembers", Optional.empty(), Optional.of("Alt+3"), Place.PAGE);
     public static final AppCommand FOCUS_TOOLS =
             new AppCommand("focusTools", Optional.empty(), Optional.of("Alt+4"), Place.PAGE);
-    public static final AppCommand PRODUCTION =
-            new AppCommand("production", Icon.WARNING, Place.PAGE);
-    public static final AppCommand STOP_LOCAL =
-            new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
-    public static final AppCommand LOAD_SAMPLES =
-            new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);
+    public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE);
+    public static final AppCommand STOP_LOCAL = new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
+    public static final AppCommand LOAD_SAMPLES = new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);
     public static final AppCommand EDIT = new AppCommand("edit", Icon.EDIT, "F2", Place.PAGE);
-    public static final AppCommand SAVE =
-            new AppCommand("save", Icon.SAVE, "Shortcut+S", Place.PAGE);
-    public static final AppCommand REVERT =
-            new AppCommand("revert", Icon.REVERT, "Shortcut+Alt+Z", Place.PAGE);
-    public static final AppCommand COMPARE =
-            new AppCommand("compare", Icon.HISTORY, "Shortcut+Shift+D", Place.PAGE);
+    public static final AppCommand SAVE = new AppCommand("save", Icon.SAVE, "Shortcut+S", Place.PAGE);
+    public static final AppCommand REVERT = new AppCommand("revert", Icon.REVERT, "Shortcut+Alt+Z", Place.PAGE);
+    public static final AppCommand COMPARE = new AppCommand("compare", Icon.HISTORY, "Shortcut+Shift+D", Place.PAGE);
     public static final AppCommand RENAME =
             new AppCommand("rename", Optional.empty(), Optional.of("Shift+F6"), Place.PAGE);
     public static final AppCommand MOVE_TO = new AppCommand("moveTo", Place.PAGE);
     public static final AppCommand COPY_TO = new AppCommand("copyTo", Place.PAGE);
     public static final AppCommand COPY_TO_OTHER_API = new AppCommand("copyToOtherApi", Place.PAGE);
     public static final AppCommand COPY_TO_CLUSTER = new AppCommand("copyToCluster", Place.PAGE);
-    public static final AppCommand DUPLICATE =
-            new AppCommand("duplicate", Icon.COPY, "Shortcut+D", Place.PAGE);
+    public static final AppCommand DUPLICATE = new AppCommand("duplicate", Icon.COPY, "Shortcut+D", Place.PAGE);
     public static final AppCommand TTL = new AppCommand("ttl", Icon.CLOCK, Place.PAGE);
     public static final AppCommand WRITE = new AppCommand("write", Icon.TERMINAL, Place.PAGE);
     public static final AppCommand HISTORY = new AppCommand("history", Icon.HISTORY, Place.PAGE);
     public static final AppCommand DELETED = new AppCommand("deleted", Place.PAGE);
     public static final AppCommand DELETE = new AppCommand("delete", Icon.DELETE, Place.PAGE);
-    public static final AppCommand PALETTE =
-            new AppCommand("palette", Icon.SEARCH, "Shortcut+Shift+P", Place.WINDOW);
-    public static final AppCommand SHORTCUTS =
-            new AppCommand("shortcuts", Icon.BOOK, "F1", Place.WINDOW);
+    public static final AppCommand PALETTE = new AppCommand("palette", Icon.SEARCH, "Shortcut+Shift+P", Place.WINDOW);
+    public static final AppCommand SHORTCUTS = new AppCommand("shortcuts", Icon.BOOK, "F1", Place.WINDOW);
     public static final AppCommand ABOUT = new AppCommand("about", Icon.INFO, Place.WINDOW);
 
     /** A command with a glyph and keys. */

@@ -16,11 +16,7 @@ import java.util.Optional;
  * @param problem the reason of the break
  */
 public record ConnectionStatus(
-        State state,
-        Optional<Endpoint> endpoint,
-        long etcdIndex,
-        Optional<Instant> since,
-        Optional<Problem> problem) {
+        State state, Optional<Endpoint> endpoint, long etcdIndex, Optional<Instant> since, Optional<Problem> problem) {
 
     /** Whether the page follows the cluster. */
     public enum State {
@@ -31,8 +27,7 @@ public record ConnectionStatus(
 
     /** The status before the first answer. */
     public static final ConnectionStatus CONNECTING =
-            new ConnectionStatus(
-                    State.CONNECTING, Optional.empty(), 0, Optional.empty(), Optional.empty());
+            new ConnectionStatus(State.CONNECTING, Optional.empty(), 0, Optional.empty(), Optional.empty());
 
     /** Whether another cluster answers where this one was. */
     public boolean isOfOtherCluster() {
@@ -43,28 +38,18 @@ public record ConnectionStatus(
     public ConnectionStatus after(WatchUpdate update) {
         return switch (update) {
             case WatchUpdate.Live live ->
-                    new ConnectionStatus(
-                            State.LIVE,
-                            Optional.of(live.endpoint()),
-                            live.etcdIndex(),
-                            Optional.empty(),
-                            Optional.empty());
+                new ConnectionStatus(
+                        State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());
             case WatchUpdate.Changed changed ->
-                    new ConnectionStatus(
-                            state,
-                            endpoint,
-                            changed.event().node().modifiedIndex(),
-                            since,
-                            problem);
-            case WatchUpdate.Reload reload ->
-                    new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, problem);
+                new ConnectionStatus(state, endpoint, changed.event().node().modifiedIndex(), since, problem);
+            case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, problem);
             case WatchUpdate.Stale stale ->
-                    new ConnectionStatus(
-                            State.STALE,
-                            endpoint,
-                            etcdIndex,
-                            Optional.of(since.orElse(stale.since())),
-                            Optional.of(stale.problem()));
+                new ConnectionStatus(
+                        State.STALE,
+                        endpoint,
+                        etcdIndex,
+                        Optional.of(since.orElse(stale.since())),
+                        Optional.of(stale.problem()));
         };
     }
 }

@@ -27,11 +27,7 @@ public record CopyCommands(Page page) {
     }
 
     private void copyPath() {
-        page.cluster()
-                .keys()
-                .selectedProperty()
-                .get()
-                .ifPresent(path -> copy(KeyNames.text(path), "copied.path"));
+        page.cluster().keys().selectedProperty().get().ifPresent(path -> copy(KeyNames.text(path), "copied.path"));
     }
 
     private void copyValue() {
@@ -59,12 +55,9 @@ public record CopyCommands(Page page) {
         cluster.keys()
                 .selectedProperty()
                 .get()
-                .ifPresent(path ->
-                        copyAs(
-                                cluster.isDirectory(path)
-                                        ? KeyRequests.readBelow(api(), path)
-                                        : KeyRequests.read(api(), path),
-                                program));
+                .ifPresent(path -> copyAs(
+                        cluster.isDirectory(path) ? KeyRequests.readBelow(api(), path) : KeyRequests.read(api(), path),
+                        program));
     }
 
     /** Puts the request for a change on the clipboard, as a line for this program. */

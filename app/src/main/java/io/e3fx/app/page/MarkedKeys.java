@@ -13,8 +13,7 @@ public final class MarkedKeys {
     /** A person would have to search in a longer list. */
     public static final int MOST = 100;
 
-    private final ReadOnlyObjectWrapper<List<String>> paths =
-            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<String>> paths = new ReadOnlyObjectWrapper<>(List.of());
     private Consumer<? super List<String>> remember = _ -> {};
 
     /** The marked paths, the latest at the end. */

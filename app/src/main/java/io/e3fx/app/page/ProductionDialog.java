@@ -43,10 +43,7 @@ final class ProductionDialog extends RequestDialog {
         path.setWrapText(true);
         content()
                 .getChildren()
-                .addAll(
-                        path,
-                        sentence,
-                        field(texts.get("production.word", texts.get("production.typed")), word));
+                .addAll(path, sentence, field(texts.get("production.word", texts.get("production.typed")), word));
     }
 
     @Override

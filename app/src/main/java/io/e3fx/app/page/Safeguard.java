@@ -71,18 +71,15 @@ public final class Safeguard {
 
     /** Looks whether the keys are those of Kubernetes, once the cluster answers; a write may have looked before. */
     public Subscription follow() {
-        return cluster.statusProperty()
-                .subscribe(now -> {
-                    boolean isKnown = writeRule.state() != ConnectionWriteRule.State.UNKNOWN;
-                    if (isKnown && writeRule.state().forbids() != isReadOnly.get()) {
-                        show(writeRule.state());
-                    } else if (!isKnown
-                            && !isLooking
-                            && now.state() == ConnectionStatus.State.LIVE) {
-                        isLooking = true;
-                        context.background().run(writeRule::look, this::looked);
-                    }
-                });
+        return cluster.statusProperty().subscribe(now -> {
+            boolean isKnown = writeRule.state() != ConnectionWriteRule.State.UNKNOWN;
+            if (isKnown && writeRule.state().forbids() != isReadOnly.get()) {
+                show(writeRule.state());
+            } else if (!isKnown && !isLooking && now.state() == ConnectionStatus.State.LIVE) {
+                isLooking = true;
+                context.background().run(writeRule::look, this::looked);
+            }
+        });
     }
 
     private void looked(ConnectionWriteRule.State found) {
@@ -124,23 +121,14 @@ public final class Safeguard {
             change.run();
             return;
         }
-        context.background()
-                .run(
-                        () -> TtlRequests.firstExpiring(cluster.access(), paths),
-                        result -> {
-                            switch (result) {
-                                case Result.Done(var leased) when leased.isPossible() ->
-                                        new DetachDialog(
-                                                        host.window(),
-                                                        leased,
-                                                        context.texts(),
-                                                        change)
-                                                .show();
-                                case Result.Done(var _) -> change.run();
-                                case Result.Failed(var problem) ->
-                                        host.warn(context.sentences().apply(problem));
-                            }
-                        });
+        context.background().run(() -> TtlRequests.firstExpiring(cluster.access(), paths), result -> {
+            switch (result) {
+                case Result.Done(var leased)
+                when leased.isPossible() -> new DetachDialog(host.window(), leased, context.texts(), change).show();
+                case Result.Done(var _) -> change.run();
+                case Result.Failed(var problem) -> host.warn(context.sentences().apply(problem));
+            }
+        });
     }
 
     private void allow() {
@@ -155,9 +143,7 @@ public final class Safeguard {
         if (state.forbids()) {
             marks.getChildren().add(readOnly);
             readOnly.say(
-                    state == ConnectionWriteRule.State.KUBERNETES
-                            ? Banner.Tone.WARNING
-                            : Banner.Tone.INFO,
+                    state == ConnectionWriteRule.State.KUBERNETES ? Banner.Tone.WARNING : Banner.Tone.INFO,
                     text("readOnly.title"),
                     text("readOnly." + state),
                     allow);

@@ -38,7 +38,10 @@ public interface ShownCluster {
 
     /** The member that the page reads from, or read from last; before that the first given endpoint. */
     default Endpoint endpoint() {
-        return statusProperty().get().endpoint().orElse(session().access().endpoints().getFirst());
+        return statusProperty()
+                .get()
+                .endpoint()
+                .orElse(session().access().endpoints().getFirst());
     }
 
     /** Writes requests to {@link #endpoint} as lines for a shell. */

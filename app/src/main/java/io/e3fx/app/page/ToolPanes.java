@@ -63,21 +63,17 @@ public final class ToolPanes extends BorderPane {
         split.setOrientation(Orientation.VERTICAL);
         split.getItems().add(above);
         split.setMinHeight(0);
-        heightProperty()
-                .subscribe(height -> {
-                    above.setMinHeight(
-                            Math.min(LEAST_ABOVE, height.doubleValue() * MOST_SHARE_ABOVE));
-                    shown.setMinHeight(Math.min(LEAST_HEIGHT, height.doubleValue() * MOST_SHARE));
-                });
+        heightProperty().subscribe(height -> {
+            above.setMinHeight(Math.min(LEAST_ABOVE, height.doubleValue() * MOST_SHARE_ABOVE));
+            shown.setMinHeight(Math.min(LEAST_HEIGHT, height.doubleValue() * MOST_SHARE));
+        });
         split.heightProperty().subscribe((_, height) -> keepHeight(height.doubleValue()));
         split.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> grabbedDivider = position());
-        split.addEventFilter(
-                MouseEvent.MOUSE_RELEASED,
-                _ -> {
-                    if (position() != grabbedDivider) {
-                        wantedHeight = (1 - position()) * split.getHeight();
-                    }
-                });
+        split.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> {
+            if (position() != grabbedDivider) {
+                wantedHeight = (1 - position()) * split.getHeight();
+            }
+        });
         shown.getStyleClass().add("tool-content");
         collapse = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("tools.close"), this::close);
         collapse.setId("tools-close");
@@ -122,12 +118,10 @@ public final class ToolPanes extends BorderPane {
 
     /** Puts the focus into the pane that is open, or opens the last one that was. */
     public void focusPane() {
-        open.or(() -> last)
-                .or(() -> panes.values().stream().findFirst())
-                .ifPresent(pane -> {
-                    show(pane);
-                    focus(pane);
-                });
+        open.or(() -> last).or(() -> panes.values().stream().findFirst()).ifPresent(pane -> {
+            show(pane);
+            focus(pane);
+        });
     }
 
     /** Whether the focus is in the pane that is open. */
@@ -197,7 +191,8 @@ public final class ToolPanes extends BorderPane {
 
     private void showButtons() {
         panes.values()
-                .forEach(pane -> pane.button().setSelected(open.filter(pane::equals).isPresent()));
+                .forEach(pane ->
+                        pane.button().setSelected(open.filter(pane::equals).isPresent()));
         Nodes.show(collapse, open.isPresent());
     }
 

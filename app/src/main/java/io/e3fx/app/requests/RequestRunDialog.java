@@ -69,8 +69,7 @@ public final class RequestRunDialog {
         this.texts = texts;
         this.sentences = sentences;
         ButtonType sendType = new ButtonType(texts.get("run.send"), ButtonBar.ButtonData.OK_DONE);
-        ButtonType closeType =
-                new ButtonType(texts.get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE);
+        ButtonType closeType = new ButtonType(texts.get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE);
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setResizable(true);
@@ -79,12 +78,10 @@ public final class RequestRunDialog {
         send = (Button) dialog.getDialogPane().lookupButton(sendType);
         send.setId("run-send");
         send.getStyleClass().add(Styles.ACCENT);
-        send.addEventFilter(
-                ActionEvent.ACTION,
-                press -> {
-                    press.consume();
-                    ready.ifPresent(next -> askBefore.accept(next, () -> send(next)));
-                });
+        send.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            ready.ifPresent(next -> askBefore.accept(next, () -> send(next)));
+        });
         dialog.setOnHidden(_ -> running.unsubscribe());
     }
 
@@ -130,15 +127,14 @@ public final class RequestRunDialog {
         answer.setPrefRowCount(10);
         answer.setAccessibleText(texts.get("run.answer"));
         answer.getStyleClass().add("code");
-        VBox all =
-                new VBox(
-                        Dialogs.head(Icon.TERMINAL, texts.get(title)),
-                        new VBox(first),
-                        Nodes.label(texts.get("run.request"), "field-name"),
-                        request,
-                        notes,
-                        status,
-                        answer);
+        VBox all = new VBox(
+                Dialogs.head(Icon.TERMINAL, texts.get(title)),
+                new VBox(first),
+                Nodes.label(texts.get("run.request"), "field-name"),
+                request,
+                notes,
+                status,
+                answer);
         all.getStyleClass().addAll("dialog-content", "connect-content");
         dialog.getDialogPane().setContent(Dialogs.scrolling(all));
         send.setDisable(true);
@@ -152,16 +148,11 @@ public final class RequestRunDialog {
         send.setDisable(true);
         request.setText("");
         switch (CurlLine.parse(text)) {
-            case CurlLine.Result.Wrong(var reason, var what) ->
-                    notes.setText(texts.get("run.wrong." + reason, what));
+            case CurlLine.Result.Wrong(var reason, var what) -> notes.setText(texts.get("run.wrong." + reason, what));
             case CurlLine.Result.Parsed parsed -> {
                 prepare(parsed.request());
-                String use =
-                        texts.get(
-                                parsed.request().isRead() ? "run.reads" : "run.writes",
-                                parsed.host());
-                Stream<String> ignored =
-                        parsed.notes().stream().sorted().map(note -> texts.get("run.note." + note));
+                String use = texts.get(parsed.request().isRead() ? "run.reads" : "run.writes", parsed.host());
+                Stream<String> ignored = parsed.notes().stream().sorted().map(note -> texts.get("run.note." + note));
                 notes.setText(texts.join(Stream.concat(Stream.of(use), ignored)));
             }
         }
@@ -187,12 +178,11 @@ public final class RequestRunDialog {
         send.setDisable(false);
         switch (result) {
             case RunResult.Answered answered -> {
-                status.setText(
-                        texts.get(
-                                "run.answered",
-                                answered.reply().status(),
-                                answered.duration().toMillis(),
-                                answered.reply().endpoint()));
+                status.setText(texts.get(
+                        "run.answered",
+                        answered.reply().status(),
+                        answered.duration().toMillis(),
+                        answered.reply().endpoint()));
                 String body = answered.reply().body();
                 answer.setText(
                         body.length() > MOST_SHOWN

@@ -87,14 +87,12 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         filter.setLeft(new IconView(Icon.SEARCH));
         HBox.setHgrow(filter, Priority.ALWAYS);
         model.filterProperty().bind(filter.textProperty());
-        filter.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ESCAPE && !filter.getText().isEmpty()) {
-                        filter.clear();
-                        press.consume();
-                    }
-                });
+        filter.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ESCAPE && !filter.getText().isEmpty()) {
+                filter.clear();
+                press.consume();
+            }
+        });
         CheckBox polls = new CheckBox(texts.get("requests.polls"));
         polls.setId("requests-polls");
         polls.setMinWidth(CheckBox.USE_PREF_SIZE);
@@ -107,12 +105,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         var clear = Nodes.button(Icon.DELETE, texts.get("requests.clear"), model::clear);
         clear.setId("requests-clear");
         clear.setMinWidth(ToggleButton.USE_PREF_SIZE);
-        var run =
-                Nodes.button(
-                        Icon.TERMINAL,
-                        texts.get("requests.runCurl"),
-                        actions::runCurl,
-                        Styles.ACCENT);
+        var run = Nodes.button(Icon.TERMINAL, texts.get("requests.runCurl"), actions::runCurl, Styles.ACCENT);
         run.setId("requests-run-curl");
         run.setMinWidth(ToggleButton.USE_PREF_SIZE);
         HBox bar = new HBox(filter, polls, pause, clear, run);
@@ -130,30 +123,24 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         table.getColumns().add(column("target", 420, LoggedRequest::target));
         table.getColumns().add(column("status", 190, this::status));
         table.getColumns()
-                .add(column("millis", 80, request -> Texts.number(request.duration().toMillis())));
+                .add(column(
+                        "millis", 80, request -> Texts.number(request.duration().toMillis())));
         table.getColumns().add(column("member", 150, model::member));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         EmptyState empty = new EmptyState();
-        empty.say(
-                Icon.TERMINAL,
-                texts.get("requests.none.title"),
-                texts.get("requests.none.sentence"));
+        empty.say(Icon.TERMINAL, texts.get("requests.none.title"), texts.get("requests.none.sentence"));
         table.setPlaceholder(empty);
         table.setContextMenu(menu());
-        table.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.isShortcutDown() && press.getCode() == KeyCode.C) {
-                        copy(RequestText::curl, "copied.line.CURL");
-                        press.consume();
-                    }
-                });
+        table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.isShortcutDown() && press.getCode() == KeyCode.C) {
+                copy(RequestText::curl, "copied.line.CURL");
+                press.consume();
+            }
+        });
     }
 
-    private TableColumn<LoggedRequest, String> column(
-            String name, double width, Function<LoggedRequest, String> text) {
-        TableColumn<LoggedRequest, String> column =
-                new TableColumn<>(texts.get("requests.column." + name));
+    private TableColumn<LoggedRequest, String> column(String name, double width, Function<LoggedRequest, String> text) {
+        TableColumn<LoggedRequest, String> column = new TableColumn<>(texts.get("requests.column." + name));
         column.setPrefWidth(width);
         column.setSortable(false);
         column.setReorderable(false);
@@ -168,15 +155,11 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     }
 
     private ContextMenu menu() {
-        MenuItem curl =
-                item("requests.copy.curl", () -> copy(RequestText::curl, "copied.line.CURL"));
+        MenuItem curl = item("requests.copy.curl", () -> copy(RequestText::curl, "copied.line.CURL"));
         MenuItem etcdctl = item("requests.copy.etcdctl", this::copyEtcdctl);
-        MenuItem httpie =
-                item("requests.copy.httpie", () -> copy(RequestText::httpie, "copied.httpie"));
+        MenuItem httpie = item("requests.copy.httpie", () -> copy(RequestText::httpie, "copied.httpie"));
         MenuItem replay =
-                item(
-                        "requests.replay",
-                        () -> chosen().ifPresent(request -> actions.replay(request.request())));
+                item("requests.replay", () -> chosen().ifPresent(request -> actions.replay(request.request())));
         ContextMenu menu = new ContextMenu(curl, etcdctl, httpie, new SeparatorMenuItem(), replay);
         menu.setOnShowing(_ -> {
             Optional<LoggedRequest> request = chosen();
@@ -186,11 +169,10 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
             etcdctl.setDisable(
                     request.flatMap(r -> actions.text(r).etcdctl(r.request())).isEmpty());
             replay.setDisable(!isWhole);
-            replay.setText(
-                    texts.get(
-                            request.isPresent() && !isWhole
-                                    ? "requests.replay.not." + request.get().body()
-                                    : "requests.replay"));
+            replay.setText(texts.get(
+                    request.isPresent() && !isWhole
+                            ? "requests.replay.not." + request.get().body()
+                            : "requests.replay"));
         });
         return menu;
     }
@@ -204,8 +186,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
 
     private void copy(BiFunction<RequestText, RawRequest, String> format, String what) {
         chosen().ifPresent(request ->
-                actions.copy(
-                        format.apply(actions.text(request), request.request()), texts.get(what)));
+                actions.copy(format.apply(actions.text(request), request.request()), texts.get(what)));
     }
 
     private void copyEtcdctl() {

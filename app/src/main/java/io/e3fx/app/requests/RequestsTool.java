@@ -17,8 +17,7 @@ import java.util.List;
 public final class RequestsTool implements RequestsPane.Actions, Tool {
 
     /** Asks for a curl line, and sends its request. */
-    public static final AppCommand RUN =
-            new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
+    public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(RUN);

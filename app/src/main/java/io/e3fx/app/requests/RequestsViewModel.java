@@ -23,8 +23,7 @@ public final class RequestsViewModel {
     private final BooleanProperty showsPolls = new SimpleBooleanProperty(false);
     private final BooleanProperty paused = new SimpleBooleanProperty(false);
     private final BooleanProperty watched = new SimpleBooleanProperty(false);
-    private final ReadOnlyObjectWrapper<List<LoggedRequest>> shown =
-            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<LoggedRequest>> shown = new ReadOnlyObjectWrapper<>(List.of());
 
     /**
      * Nothing was sent yet.
@@ -73,8 +72,7 @@ public final class RequestsViewModel {
     public void accept(List<LoggedRequest> requests) {
         ring.addAll(requests);
         boolean isVisible =
-                showsPolls.get()
-                        || requests.stream().anyMatch(r -> r.origin() != LoggedRequest.Origin.POLL);
+                showsPolls.get() || requests.stream().anyMatch(r -> r.origin() != LoggedRequest.Origin.POLL);
         if (isVisible) {
             show();
         }
@@ -100,10 +98,9 @@ public final class RequestsViewModel {
     }
 
     private String text(LoggedRequest request) {
-        String status =
-                request.status().isPresent()
-                        ? Integer.toString(request.status().getAsInt())
-                        : request.problem().orElse("");
+        String status = request.status().isPresent()
+                ? Integer.toString(request.status().getAsInt())
+                : request.problem().orElse("");
         return String.join(
                         " ",
                         request.request().method(),

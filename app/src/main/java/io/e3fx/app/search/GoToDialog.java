@@ -97,13 +97,12 @@ public final class GoToDialog extends RequestDialog {
         looking.run(
                 QUIET,
                 () -> cluster.beginning(typed),
-                found ->
-                        show(
-                                typed.isEmpty() || typed.equals(top)
-                                        ? Stream.concat(marked.stream(), found.stream())
-                                                .distinct()
-                                                .toList()
-                                        : found));
+                found -> show(
+                        typed.isEmpty() || typed.equals(top)
+                                ? Stream.concat(marked.stream(), found.stream())
+                                        .distinct()
+                                        .toList()
+                                : found));
     }
 
     private void show(List<String> found) {

@@ -11,24 +11,17 @@ import java.util.Optional;
  * @param excerpt the part of its value that was looked for, in one line; empty when the value was not read
  * @param expiration when the cluster removes it, as far as that was asked for
  */
-public record Hit(
-        String key,
-        boolean isDirectory,
-        String excerpt,
-        Optional<Instant> expiration,
-        long modifiedIndex) {
+public record Hit(String key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long modifiedIndex) {
 
     /** The same with its new time; absent when it has none any more. */
     Optional<Hit> after(Event change) {
         KeyNode now = change.node();
         return change.action().isRemoval() || now.expiration().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Hit(key, isDirectory, excerpt, now.expiration(), now.modifiedIndex()));
+                : Optional.of(new Hit(key, isDirectory, excerpt, now.expiration(), now.modifiedIndex()));
     }
 
     static Hit of(KeyNode node, String excerpt) {
-        return new Hit(
-                node.key(), node.isDirectory(), excerpt, node.expiration(), node.modifiedIndex());
+        return new Hit(node.key(), node.isDirectory(), excerpt, node.expiration(), node.modifiedIndex());
     }
 }

@@ -48,8 +48,7 @@ final class PathNames {
         String directory = connection.path(start.substring(0, last));
         Found found = new Found(start.toLowerCase(Locale.ROOT), separator);
         try {
-            Optional<Children> children =
-                    known.directory(directory).map(KeyTree.Directory::children);
+            Optional<Children> children = known.directory(directory).map(KeyTree.Directory::children);
             if (children.isPresent()) {
                 for (int place = 0; place < children.get().size(); place++) {
                     TreeEntry entry = children.get().get(place);

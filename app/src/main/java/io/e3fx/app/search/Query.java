@@ -76,11 +76,10 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
      * @throws TooSlowException when an expression does not end in time
      */
     Optional<Hit> hit(KeyNode node) {
-        boolean isInTime =
-                filter.mostLeft().isEmpty()
-                        || node.ttl()
-                                .filter(left -> left.compareTo(filter.mostLeft().get()) <= 0)
-                                .isPresent();
+        boolean isInTime = filter.mostLeft().isEmpty()
+                || node.ttl()
+                        .filter(left -> left.compareTo(filter.mostLeft().get()) <= 0)
+                        .isPresent();
         return isInTime ? hitAtAnyTime(node) : Optional.empty();
     }
 
@@ -89,12 +88,10 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         if (node.modifiedIndex() <= filter.changedAfter() && filter.changedAfter() > 0) {
             return Optional.empty();
         }
-        boolean isLarge =
-                filter.leastBytes() == 0
-                        || node.value()
-                                .filter(value ->
-                                        ValueSize.of(value).byteCount() >= filter.leastBytes())
-                                .isPresent();
+        boolean isLarge = filter.leastBytes() == 0
+                || node.value()
+                        .filter(value -> ValueSize.of(value).byteCount() >= filter.leastBytes())
+                        .isPresent();
         if (!isLarge) {
             return Optional.empty();
         }
@@ -106,33 +103,26 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         }
         String value = readable(node);
         OptionalInt start = on(node, value, Query::start);
-        return start.isPresent()
-                ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt())))
-                : Optional.empty();
+        return start.isPresent() ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt()))) : Optional.empty();
     }
 
     /** Words with a separator are looked for in the whole name, so they must end in its last part: what is below is not meant. */
     private boolean isInName(KeyNode node) {
         String name = KeyNames.text(node.key());
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
-        return on(
-                        node,
-                        name,
-                        matcher -> {
-                            while (matcher.find()) {
-                                if (matcher.end() > last) {
-                                    return OptionalInt.of(matcher.start());
-                                }
-                            }
-                            return OptionalInt.empty();
-                        })
+        return on(node, name, matcher -> {
+                    while (matcher.find()) {
+                        if (matcher.end() > last) {
+                            return OptionalInt.of(matcher.start());
+                        }
+                    }
+                    return OptionalInt.empty();
+                })
                 .isPresent();
     }
 
     private OptionalInt on(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
-        return words.orElseThrow()
-                .on(text, work)
-                .orElseThrow(() -> new TooSlowException(node.key()));
+        return words.orElseThrow().on(text, work).orElseThrow(() -> new TooSlowException(node.key()));
     }
 
     private static OptionalInt start(Matcher matcher) {

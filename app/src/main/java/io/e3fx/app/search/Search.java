@@ -83,14 +83,12 @@ final class Search implements Listing {
         if (lookedCount % STEP == 0) {
             listener.accept(new News.Looked(lookedCount));
         }
-        query.hit(child)
-                .filter(hit -> found.add(hit.key()))
-                .ifPresent(hit -> {
-                    listener.accept(new News.Found(hit));
-                    if (found.size() == MOST_HITS) {
-                        throw new FullException();
-                    }
-                });
+        query.hit(child).filter(hit -> found.add(hit.key())).ifPresent(hit -> {
+            listener.accept(new News.Found(hit));
+            if (found.size() == MOST_HITS) {
+                throw new FullException();
+            }
+        });
     }
 
     @Override

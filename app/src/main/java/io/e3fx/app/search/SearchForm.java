@@ -69,13 +69,7 @@ final class SearchForm extends VBox {
         directory = Nodes.button(Icon.CLOSE, "", () -> ask(top), Styles.SMALL);
         directory.setId("search-directory");
         directory.setTooltip(new Tooltip(texts.get("search.everywhere")));
-        start =
-                Nodes.button(
-                        Icon.SEARCH,
-                        texts.get("find.query"),
-                        this::search,
-                        Styles.SMALL,
-                        Styles.ACCENT);
+        start = Nodes.button(Icon.SEARCH, texts.get("find.query"), this::search, Styles.SMALL, Styles.ACCENT);
         start.setId("search-start");
         stop = Nodes.button(Icon.STOP, texts.get("search.stop"), stopping, Styles.SMALL);
         stop.setId("search-stop");
@@ -127,19 +121,13 @@ final class SearchForm extends VBox {
     }
 
     private void search() {
-        search.accept(
-                new SearchInput(
-                        below,
-                        words.getText(),
-                        matchesCase.isSelected()
-                                ? TimedPattern.Case.EXACT
-                                : TimedPattern.Case.IGNORED,
-                        isExpression.isSelected()
-                                ? TimedPattern.Kind.EXPRESSION
-                                : TimedPattern.Kind.WORDS,
-                        place.getValue(),
-                        new SearchInput.Choices(
-                                lifetime.getValue(), size.getValue(), change.getValue())));
+        search.accept(new SearchInput(
+                below,
+                words.getText(),
+                matchesCase.isSelected() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
+                isExpression.isSelected() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
+                place.getValue(),
+                new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue())));
     }
 
     private ToggleButton toggle(String name, String id) {

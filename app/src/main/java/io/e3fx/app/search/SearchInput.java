@@ -70,9 +70,7 @@ record SearchInput(
      */
     Query query(char separator, long openedIndex) {
         return new Query(
-                words.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(TimedPattern.of(words, caseRule, kind)),
+                words.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(words, caseRule, kind)),
                 place,
                 separator,
                 new Query.Filter(

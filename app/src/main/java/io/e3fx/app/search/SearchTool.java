@@ -28,8 +28,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
     public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
 
     /** Lists what ends within an hour. */
-    public static final AppCommand ENDING =
-            new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
+    public static final AppCommand ENDING = new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
 
     /** Marks what is chosen, or takes its mark away. */
     public static final AppCommand BOOKMARK =
@@ -54,12 +53,8 @@ public final class SearchTool implements SearchView.Actions, Tool {
         this.operations = operations;
         PageContext context = page.context();
         Session session = page.cluster().session();
-        SearchViewModel model =
-                new SearchViewModel(
-                        session.scan(),
-                        page.cluster().keys().top(),
-                        session.access().separator(),
-                        context.background());
+        SearchViewModel model = new SearchViewModel(
+                session.scan(), page.cluster().keys().top(), session.access().separator(), context.background());
         view = new SearchView(model, context.texts(), context.sentences(), this, context.clock());
         page.cluster().onFeeds(view::accept);
     }
@@ -69,12 +64,10 @@ public final class SearchTool implements SearchView.Actions, Tool {
         panes.add(ID, page.text("search.title"), Icon.SEARCH, view);
         commands.on(OPEN, () -> ask(panes, page.cluster().keys().top()))
                 .on(BELOW, () -> ask(panes, page.cluster().chosenDirectory()))
-                .on(
-                        ENDING,
-                        () -> {
-                            ask(panes, page.cluster().keys().top());
-                            view.searchEnding();
-                        })
+                .on(ENDING, () -> {
+                    ask(panes, page.cluster().keys().top());
+                    view.searchEnding();
+                })
                 .on(
                         BOOKMARK,
                         () -> page.cluster().keys().selectedProperty().get().ifPresent(this::mark));
@@ -84,11 +77,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
         boolean isDone = bookmarks.toggle(path);
         boolean isMarked = bookmarks.pathsProperty().get().contains(path);
         if (isDone) {
-            page.host()
-                    .toast(
-                            page.text(
-                                    isMarked ? "bookmark.set" : "bookmark.removed",
-                                    KeyNames.text(path)));
+            page.host().toast(page.text(isMarked ? "bookmark.set" : "bookmark.removed", KeyNames.text(path)));
         } else {
             page.host().warn(page.text("bookmark.most", MarkedKeys.MOST));
         }

@@ -71,8 +71,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private static final Duration MORE = Duration.ofHours(1);
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final KeyCombination COPY =
-            new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
     private final SearchViewModel model;
     private final Texts texts;
@@ -89,23 +88,18 @@ public final class SearchView extends BorderPane implements AutoCloseable {
 
     /** Shows the model, which ends with it. */
     public SearchView(
-            SearchViewModel model,
-            Texts texts,
-            ProblemTexts sentences,
-            Actions actions,
-            InstantSource clock) {
+            SearchViewModel model, Texts texts, ProblemTexts sentences, Actions actions, InstantSource clock) {
         this.model = model;
         this.texts = texts;
         this.sentences = sentences;
         this.actions = actions;
         this.clock = clock;
         form = new SearchForm(texts, model.top(), this::search, model::stop);
-        timeLeft =
-                column(
-                        "left",
-                        110,
-                        this::left,
-                        Comparator.comparing(hit -> hit.expiration().orElse(Instant.MAX)));
+        timeLeft = column(
+                "left",
+                110,
+                this::left,
+                Comparator.comparing(hit -> hit.expiration().orElse(Instant.MAX)));
         getStyleClass().add("search");
         buildTable();
         status.setId("search-status");
@@ -128,15 +122,13 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         ticking = new Ticking(TICK, this::tick);
         subscriptions.add(ticking::stop);
-        subscriptions.add(
-                sceneProperty()
-                        .subscribe(scene -> {
-                            if (scene == null) {
-                                ticking.stop();
-                            } else {
-                                ticking.play();
-                            }
-                        }));
+        subscriptions.add(sceneProperty().subscribe(scene -> {
+            if (scene == null) {
+                ticking.stop();
+            } else {
+                ticking.play();
+            }
+        }));
         subscriptions.add(model.stateProperty().subscribe(_ -> show()));
         subscriptions.add(model.lookedProperty().subscribe(_ -> show()));
         subscriptions.add(model.hits().subscribe(this::show));
@@ -185,23 +177,17 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         table.setAccessibleText(texts.get("search.accessible"));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        TableColumn<Hit, Hit> key =
-                column("key", 380, hit -> KeyNames.text(hit.key()), Comparator.comparing(Hit::key));
+        TableColumn<Hit, Hit> key = column("key", 380, hit -> KeyNames.text(hit.key()), Comparator.comparing(Hit::key));
         key.setCellFactory(_ -> new KeyCell());
         table.getColumns().add(key);
         table.getColumns().add(timeLeft);
         table.getColumns()
-                .add(
-                        column(
-                                "index",
-                                LEAST_WIDTH,
-                                hit ->
-                                        hit.modifiedIndex() == 0
-                                                ? ""
-                                                : Texts.number(hit.modifiedIndex()),
-                                Comparator.comparingLong(Hit::modifiedIndex)));
-        table.getColumns()
-                .add(column("value", 420, Hit::excerpt, Comparator.comparing(Hit::excerpt)));
+                .add(column(
+                        "index",
+                        LEAST_WIDTH,
+                        hit -> hit.modifiedIndex() == 0 ? "" : Texts.number(hit.modifiedIndex()),
+                        Comparator.comparingLong(Hit::modifiedIndex)));
+        table.getColumns().add(column("value", 420, Hit::excerpt, Comparator.comparing(Hit::excerpt)));
         timeLeft.setVisible(false);
         SortedList<Hit> sorted = new SortedList<>(model.hits());
         sorted.comparatorProperty().bind(table.comparatorProperty());
@@ -211,8 +197,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         table.setRowFactory(_ -> row());
     }
 
-    private TableColumn<Hit, Hit> column(
-            String name, double width, Function<Hit, String> text, Comparator<Hit> order) {
+    private TableColumn<Hit, Hit> column(String name, double width, Function<Hit, String> text, Comparator<Hit> order) {
         TableColumn<Hit, Hit> column = new TableColumn<>(texts.get("search.column." + name));
         column.setPrefWidth(width);
         column.setMinWidth(Math.min(width, LEAST_WIDTH));
@@ -225,14 +210,12 @@ public final class SearchView extends BorderPane implements AutoCloseable {
 
     private TableRow<Hit> row() {
         TableRow<Hit> row = new TableRow<>();
-        row.addEventHandler(
-                MouseEvent.MOUSE_CLICKED,
-                click -> {
-                    boolean isChoosing = click.isShortcutDown() || click.isShiftDown();
-                    if (!row.isEmpty() && !isChoosing && click.getButton() == MouseButton.PRIMARY) {
-                        actions.open(row.getItem().key());
-                    }
-                });
+        row.addEventHandler(MouseEvent.MOUSE_CLICKED, click -> {
+            boolean isChoosing = click.isShortcutDown() || click.isShiftDown();
+            if (!row.isEmpty() && !isChoosing && click.getButton() == MouseButton.PRIMARY) {
+                actions.open(row.getItem().key());
+            }
+        });
         return row;
     }
 
@@ -240,7 +223,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         Button button = Nodes.button(icon, texts.get("search." + name), action, Styles.SMALL);
         button.setId("search-" + name);
         button.setMinWidth(USE_PREF_SIZE);
-        button.disableProperty().bind(table.getSelectionModel().selectedItemProperty().isNull());
+        button.disableProperty()
+                .bind(table.getSelectionModel().selectedItemProperty().isNull());
         return button;
     }
 
@@ -250,25 +234,24 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     }
 
     private List<String> chosen() {
-        return table.getSelectionModel().getSelectedItems().stream().map(Hit::key).toList();
+        return table.getSelectionModel().getSelectedItems().stream()
+                .map(Hit::key)
+                .toList();
     }
 
     /** One line for each: the name, and what of the value is shown. */
     private void copy() {
-        actions.copy(
-                String.join(
-                        "\n",
-                        table.getSelectionModel().getSelectedItems().stream()
-                                .map(hit ->
-                                        hit.excerpt().isEmpty()
-                                                ? KeyNames.text(hit.key())
-                                                : KeyNames.text(hit.key()) + "\t" + hit.excerpt())
-                                .toList()));
+        actions.copy(String.join(
+                "\n",
+                table.getSelectionModel().getSelectedItems().stream()
+                        .map(hit -> hit.excerpt().isEmpty()
+                                ? KeyNames.text(hit.key())
+                                : KeyNames.text(hit.key()) + "\t" + hit.excerpt())
+                        .toList()));
     }
 
     private void pressed(KeyEvent press) {
-        if (press.getCode() == KeyCode.ESCAPE
-                && model.stateProperty().get() instanceof State.Running) {
+        if (press.getCode() == KeyCode.ESCAPE && model.stateProperty().get() instanceof State.Running) {
             model.stop();
             press.consume();
         } else if (table.isFocused() && !chosen().isEmpty()) {
@@ -307,8 +290,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         form.showRunning(now instanceof State.Running);
         Optional<String> problem = problem(now);
         Nodes.style(status, "field-problem", problem.isPresent());
-        String counted =
-                texts.get("search.counted", model.hits().size(), model.lookedProperty().get());
+        String counted = texts.get(
+                "search.counted", model.hits().size(), model.lookedProperty().get());
         status.setText(
                 now instanceof State.None
                         ? ""
@@ -325,15 +308,13 @@ public final class SearchView extends BorderPane implements AutoCloseable {
             case State.Wrong(String message) -> Optional.of(texts.get("search.wrong", message));
             case State.Stopped _ -> Optional.of(texts.get("search.stopped"));
             case State.Ended(Search.End end) ->
-                    switch (end) {
-                        case Search.End.Done(int refused) when refused == 0 -> Optional.empty();
-                        case Search.End.Done(int refused) ->
-                                Optional.of(texts.get("search.refused", refused));
-                        case Search.End.Full _ -> Optional.of(texts.get("search.full"));
-                        case Search.End.TooSlow(String key) ->
-                                Optional.of(texts.get("search.tooSlow", KeyNames.text(key)));
-                        case Search.End.Failed(var why) -> Optional.of(sentences.apply(why));
-                    };
+                switch (end) {
+                    case Search.End.Done(int refused) when refused == 0 -> Optional.empty();
+                    case Search.End.Done(int refused) -> Optional.of(texts.get("search.refused", refused));
+                    case Search.End.Full _ -> Optional.of(texts.get("search.full"));
+                    case Search.End.TooSlow(String key) -> Optional.of(texts.get("search.tooSlow", KeyNames.text(key)));
+                    case Search.End.Failed(var why) -> Optional.of(sentences.apply(why));
+                };
         };
     }
 

@@ -45,8 +45,7 @@ public final class SearchViewModel implements AutoCloseable {
     private final String top;
     private final char separator;
     private final Background background;
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.None());
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
     private final ReadOnlyObjectWrapper<Long> looked = new ReadOnlyObjectWrapper<>(0L);
     private final ObservableList<Hit> hits = FXCollections.observableArrayList();
     private Subscription underWay = Subscription.EMPTY;
@@ -106,7 +105,8 @@ public final class SearchViewModel implements AutoCloseable {
         if (changes.isEmpty()) {
             return false;
         }
-        List<Hit> now = hits.stream().flatMap(hit -> after(changes, hit).stream()).toList();
+        List<Hit> now =
+                hits.stream().flatMap(hit -> after(changes, hit).stream()).toList();
         boolean isOther = !now.equals(hits);
         if (isOther) {
             hits.setAll(now);
@@ -116,14 +116,11 @@ public final class SearchViewModel implements AutoCloseable {
 
     /** A directory takes with it what is in it; of that nothing is told. */
     private static Optional<Hit> after(Map<String, Event> changes, Hit hit) {
-        boolean isGone =
-                KeyPaths.ancestors(hit.key()).stream()
-                        .map(changes::get)
-                        .anyMatch(above -> above != null && above.action().isRemoval());
+        boolean isGone = KeyPaths.ancestors(hit.key()).stream()
+                .map(changes::get)
+                .anyMatch(above -> above != null && above.action().isRemoval());
         Optional<Hit> there = isGone ? Optional.empty() : Optional.of(hit);
-        return changes.containsKey(hit.key())
-                ? there.flatMap(old -> old.after(changes.get(hit.key())))
-                : there;
+        return changes.containsKey(hit.key()) ? there.flatMap(old -> old.after(changes.get(hit.key()))) : there;
     }
 
     /** Looks for this, and for nothing that was asked for before. */
@@ -140,19 +137,14 @@ public final class SearchViewModel implements AutoCloseable {
         }
         isTimed = query.wantsTime();
         int mine = number;
-        FxBatch<News> news =
-                FxBatch.calm(
-                        background.mailbox(),
-                        batch -> {
-                            if (mine == number) {
-                                take(batch);
-                            }
-                        });
+        FxBatch<News> news = FxBatch.calm(background.mailbox(), batch -> {
+            if (mine == number) {
+                take(batch);
+            }
+        });
         state.set(new State.Running());
-        underWay =
-                background.runInterruptibly(
-                        () -> new Search(query, news::add).run(keys, form.directory()),
-                        end -> state.set(new State.Ended(end)));
+        underWay = background.runInterruptibly(
+                () -> new Search(query, news::add).run(keys, form.directory()), end -> state.set(new State.Ended(end)));
     }
 
     /** Ends the search that is under way; what it has found stays. */

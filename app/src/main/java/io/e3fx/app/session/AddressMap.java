@@ -36,8 +36,7 @@ public record AddressMap(Map<Endpoint, Endpoint> reachable) {
             return mapped;
         }
         return ANY_ADDRESS.contains(said.host())
-                ? Endpoint.parse(
-                        said.uri().getScheme() + "://" + answered.host() + ":" + said.port())
+                ? Endpoint.parse(said.uri().getScheme() + "://" + answered.host() + ":" + said.port())
                 : said;
     }
 

@@ -31,15 +31,13 @@ final class AdvertisedUrls {
      *
      * @param answering the ID of the member that answers at the address that was given
      */
-    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String answering)
-            throws InterruptedException {
+    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String answering) throws InterruptedException {
         List<ConnectionFinding.Elsewhere> elsewhere = new ArrayList<>();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Optional<ConnectionFinding.Elsewhere>>> asked =
-                    members.stream()
-                            .filter(member -> !member.clientUrls().isEmpty())
-                            .map(member -> executor.submit(() -> elsewhere(member, answering)))
-                            .toList();
+            List<Future<Optional<ConnectionFinding.Elsewhere>>> asked = members.stream()
+                    .filter(member -> !member.clientUrls().isEmpty())
+                    .map(member -> executor.submit(() -> elsewhere(member, answering)))
+                    .toList();
             try {
                 for (Future<Optional<ConnectionFinding.Elsewhere>> one : asked) {
                     one.get().ifPresent(elsewhere::add);
@@ -74,17 +72,10 @@ final class AdvertisedUrls {
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-        Endpoint suggested =
-                member.id().equals(answering)
-                        ? endpoint
-                        : Endpoint.parse(
-                                endpoint.uri().getScheme()
-                                        + "://"
-                                        + endpoint.host()
-                                        + ":"
-                                        + said.port());
+        Endpoint suggested = member.id().equals(answering)
+                ? endpoint
+                : Endpoint.parse(endpoint.uri().getScheme() + "://" + endpoint.host() + ":" + said.port());
         return Optional.of(
-                new ConnectionFinding.Elsewhere(
-                        member.isUnstarted() ? member.id() : member.name(), said, suggested));
+                new ConnectionFinding.Elsewhere(member.isUnstarted() ? member.id() : member.name(), said, suggested));
     }
 }

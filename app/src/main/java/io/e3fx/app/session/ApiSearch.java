@@ -30,13 +30,10 @@ public final class ApiSearch {
             return new Result.Found(ApiVersion.V2);
         }
         Answer v3 = ask(access.with(ApiVersion.V3));
-        if (v3 instanceof Answer.Serves(boolean hasKeys)
-                && (hasKeys || !(v2 instanceof Answer.Serves))) {
+        if (v3 instanceof Answer.Serves(boolean hasKeys) && (hasKeys || !(v2 instanceof Answer.Serves))) {
             return new Result.Found(ApiVersion.V3);
         }
-        return v2 instanceof Answer.Not(Problem problem)
-                ? new Result.None(problem)
-                : new Result.Found(ApiVersion.V2);
+        return v2 instanceof Answer.Not(Problem problem) ? new Result.None(problem) : new Result.Found(ApiVersion.V2);
     }
 
     private sealed interface Answer {
@@ -51,8 +48,7 @@ public final class ApiSearch {
             return new Answer.Serves(first.isPresent());
         } catch (RefusedException refused) {
             // The API is on, and wants a user.
-            return refused.error().is(ErrorCode.UNAUTHORIZED)
-                            || refused.error().is(ErrorCode.KEY_NOT_FOUND)
+            return refused.error().is(ErrorCode.UNAUTHORIZED) || refused.error().is(ErrorCode.KEY_NOT_FOUND)
                     ? new Answer.Serves(false)
                     : new Answer.Not(Problem.of(refused));
         } catch (EtcdException failure) {

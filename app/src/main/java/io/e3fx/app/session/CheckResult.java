@@ -74,10 +74,9 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
     /** The reason why the cluster can't be used. */
     public Optional<ConnectionFinding> failure() {
         return steps.values().stream()
-                .flatMap(step ->
-                        step instanceof Step.Failed failed
-                                ? java.util.stream.Stream.of(failed.finding())
-                                : java.util.stream.Stream.empty())
+                .flatMap(step -> step instanceof Step.Failed failed
+                        ? java.util.stream.Stream.of(failed.finding())
+                        : java.util.stream.Stream.empty())
                 .findFirst();
     }
 

@@ -73,10 +73,7 @@ public record ClusterAccess(
 
     /** A connection that shows all keys of the v2 API. */
     public ClusterAccess(
-            List<Endpoint> endpoints,
-            Optional<Credentials> credentials,
-            Optional<Tls> tls,
-            AddressMap addresses) {
+            List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
         this(endpoints, credentials, tls, addresses, ROOT, ApiVersion.V2, Set.of(), KeyNames.SLASH);
     }
 
@@ -87,20 +84,17 @@ public record ClusterAccess(
 
     /** The same with other addresses of the members. */
     public ClusterAccess with(AddressMap other) {
-        return new ClusterAccess(
-                endpoints, credentials, tls, other, start, api, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator);
     }
 
     /** The same, starting at another directory. */
     public ClusterAccess startingAt(String directory) {
-        return new ClusterAccess(
-                endpoints, credentials, tls, addresses, directory, api, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, directory, api, cautions, separator);
     }
 
     /** The same for the keys of this API. */
     public ClusterAccess with(ApiVersion other) {
-        return new ClusterAccess(
-                endpoints, credentials, tls, addresses, start, other, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, other, cautions, separator);
     }
 
     /**
@@ -108,28 +102,23 @@ public record ClusterAccess(
      * because the cluster refuses those above as a whole.
      */
     public ClusterAccess as(Credentials who, Accounts accounts) {
-        String directory =
-                api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
-        return new ClusterAccess(
-                endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator);
+        String directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
+        return new ClusterAccess(endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator);
     }
 
     private String readable(String user, Accounts accounts) {
-        List<Role> roles =
-                accounts.user(user).stream()
-                        .flatMap(known -> known.roles().stream())
-                        .flatMap(role -> accounts.role(role).stream())
-                        .toList();
-        List<String> directories =
-                roles.stream()
-                        .flatMap(role -> role.permissions().stream())
-                        .filter(permission -> permission.access() != Permission.Access.WRITE)
-                        .flatMap(permission ->
-                                permission.keys() instanceof Permission.Keys.Prefix(String prefix)
-                                        ? Stream.of(prefix)
-                                        : Stream.empty())
-                        .filter(prefix -> prefix.endsWith(ROOT))
-                        .toList();
+        List<Role> roles = accounts.user(user).stream()
+                .flatMap(known -> known.roles().stream())
+                .flatMap(role -> accounts.role(role).stream())
+                .toList();
+        List<String> directories = roles.stream()
+                .flatMap(role -> role.permissions().stream())
+                .filter(permission -> permission.access() != Permission.Access.WRITE)
+                .flatMap(permission -> permission.keys() instanceof Permission.Keys.Prefix(String prefix)
+                        ? Stream.of(prefix)
+                        : Stream.empty())
+                .filter(prefix -> prefix.endsWith(ROOT))
+                .toList();
         boolean isFree = roles.isEmpty() || directories.contains(ROOT) || directories.isEmpty();
         return isFree
                 ? start
@@ -140,8 +129,7 @@ public record ClusterAccess(
     public ClusterAccess with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
-        return new ClusterAccess(
-                endpoints, credentials, tls, addresses, start, api, more, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator);
     }
 
     /** The separator of the names in keys; in the v2 API always a slash. */
@@ -152,10 +140,7 @@ public record ClusterAccess(
 
     /** The path of a key or directory as a person types it; a separator at the end is dropped. */
     public String path(String typed) {
-        String name =
-                api == ApiVersion.V2
-                        ? (ROOT + typed.strip()).replaceAll("/+", ROOT)
-                        : typed.strip();
+        String name = api == ApiVersion.V2 ? (ROOT + typed.strip()).replaceAll("/+", ROOT) : typed.strip();
         if (name.isEmpty() || name.equals(ROOT)) {
             return ROOT;
         }
@@ -219,9 +204,7 @@ public record ClusterAccess(
         if (cautions.contains(WriteCaution.READ_ONLY)) {
             return ConnectionWriteRule.State.READ_ONLY;
         }
-        return api == ApiVersion.V2
-                ? ConnectionWriteRule.State.ALLOWED
-                : ConnectionWriteRule.State.UNKNOWN;
+        return api == ApiVersion.V2 ? ConnectionWriteRule.State.ALLOWED : ConnectionWriteRule.State.UNKNOWN;
     }
 
     /** A client of its API. */

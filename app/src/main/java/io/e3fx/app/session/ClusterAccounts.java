@@ -46,9 +46,7 @@ public final class ClusterAccounts {
             return Optional.empty();
         } catch (EtcdException failure) {
             return Optional.of(Problem.of(failure))
-                    .filter(why ->
-                            !(why instanceof Problem.Refused(var error)
-                                    && error.is(ErrorCode.KEY_NOT_FOUND)));
+                    .filter(why -> !(why instanceof Problem.Refused(var error) && error.is(ErrorCode.KEY_NOT_FOUND)));
         }
     }
 

@@ -59,17 +59,14 @@ public final class ClusterLeases {
         List<Long> all = ((Result.Done<List<Long>>) ids).value();
         List<Lease> leases = new ArrayList<>();
         int leftOut = Math.max(0, all.size() - MOST);
-        for (Result<Optional<Lease>> one :
-                all.stream()
-                        .limit(MOST)
-                        .gather(Gatherers.mapConcurrent(AT_ONCE, this::poll))
-                        .toList()) {
+        for (Result<Optional<Lease>> one : all.stream()
+                .limit(MOST)
+                .gather(Gatherers.mapConcurrent(AT_ONCE, this::poll))
+                .toList()) {
             switch (one) {
-                case Result.Done<Optional<Lease>>(Optional<Lease> lease) ->
-                        lease.ifPresent(leases::add);
+                case Result.Done<Optional<Lease>>(Optional<Lease> lease) -> lease.ifPresent(leases::add);
                 case Result.Failed<Optional<Lease>>(Problem.Refused refused)
-                        when refused.error().is(ErrorCode.UNAUTHORIZED) ->
-                        leftOut++;
+                when refused.error().is(ErrorCode.UNAUTHORIZED) -> leftOut++;
                 case Result.Failed<Optional<Lease>>(Problem problem) -> {
                     return new Result.Failed<>(problem);
                 }
@@ -107,11 +104,9 @@ public final class ClusterLeases {
      */
     public Result<Optional<Lease>> revoke(Lease shown) throws InterruptedException {
         return Result.of(() -> {
-            Optional<Lease> other =
-                    actions.read(shown.id())
-                            .filter(now ->
-                                    now.keyCount() > shown.keyCount()
-                                            || !Set.copyOf(shown.keys()).containsAll(now.keys()));
+            Optional<Lease> other = actions.read(shown.id())
+                    .filter(now -> now.keyCount() > shown.keyCount()
+                            || !Set.copyOf(shown.keys()).containsAll(now.keys()));
             if (other.isEmpty()) {
                 actions.revoke(shown.id());
             }
@@ -128,13 +123,14 @@ public final class ClusterLeases {
         Duration pause = RETRY;
         while (true) {
             switch (Result.of(() -> polls.renew(id))) {
-                case Result.Done<Duration>(Duration time) when time.isZero() -> {
+                case Result.Done<Duration>(Duration time)
+                when time.isZero() -> {
                     return Optional.empty();
                 }
                 case Result.Done<Duration>(Duration time) -> pause = time.dividedBy(RENEWALS);
                 case Result.Failed<Duration>(Problem problem)
-                        when problem.mayPass() || problem instanceof Problem.Unknown ->
-                        pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;
+                when problem.mayPass() || problem instanceof Problem.Unknown ->
+                    pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;
                 case Result.Failed<Duration>(Problem problem) -> {
                     return Optional.of(problem);
                 }

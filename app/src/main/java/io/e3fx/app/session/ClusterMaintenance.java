@@ -64,9 +64,7 @@ public final class ClusterMaintenance {
         public List<Told> leaderLast() {
             return members.stream()
                     .filter(told -> told.status().isPresent())
-                    .sorted(
-                            Comparator.comparing(
-                                    told -> told.member().standing() == Standing.LEADER))
+                    .sorted(Comparator.comparing(told -> told.member().standing() == Standing.LEADER))
                     .toList();
         }
     }
@@ -203,17 +201,12 @@ public final class ClusterMaintenance {
     public Result snapshot(MemberView member, Path file, Monitor monitor) {
         return run(() -> {
             Path target = file.toAbsolutePath();
-            Path part =
-                    Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
+            Path part = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
             try {
                 if (!isRead(member, part, monitor)) {
                     return new Result.Ended();
                 }
-                Files.move(
-                        part,
-                        target,
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
+                Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                 return new Result.Done();
             } finally {
                 Files.deleteIfExists(part);
@@ -225,17 +218,15 @@ public final class ClusterMaintenance {
     private boolean isRead(MemberView member, Path file, Monitor monitor)
             throws EtcdException, IOException, InterruptedException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            maintenance.snapshot(
-                    endpoint(member),
-                    (bytes, remaining) -> {
-                        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                        while (buffer.hasRemaining()) {
-                            channel.write(buffer);
-                        }
-                        long size = channel.position();
-                        monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
-                        return !monitor.isEnded();
-                    });
+            maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
+                ByteBuffer buffer = ByteBuffer.wrap(bytes);
+                while (buffer.hasRemaining()) {
+                    channel.write(buffer);
+                }
+                long size = channel.position();
+                monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
+                return !monitor.isEnded();
+            });
             channel.force(true);
         }
         return !monitor.isEnded();

@@ -20,14 +20,10 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
 
     public ClusterView {
         Optional<MemberView> leader = leader(members);
-        members =
-                members.stream()
-                        .map(member ->
-                                isCutOff(member, leader) ? member.with(Standing.ISOLATED) : member)
-                        .sorted(
-                                Comparator.comparing(MemberView::name)
-                                        .thenComparing(MemberView::id))
-                        .toList();
+        members = members.stream()
+                .map(member -> isCutOff(member, leader) ? member.with(Standing.ISOLATED) : member)
+                .sorted(Comparator.comparing(MemberView::name).thenComparing(MemberView::id))
+                .toList();
     }
 
     /** The member that says it leads, in the highest term when several do. */
@@ -52,17 +48,23 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
 
     /** The highest term that a member is in. */
     public OptionalLong raftTerm() {
-        return members.stream().flatMapToLong(member -> member.raftTerm().stream()).max();
+        return members.stream()
+                .flatMapToLong(member -> member.raftTerm().stream())
+                .max();
     }
 
     /** The newest change that a member has applied. */
     public OptionalLong etcdIndex() {
-        return members.stream().flatMapToLong(member -> member.etcdIndex().stream()).max();
+        return members.stream()
+                .flatMapToLong(member -> member.etcdIndex().stream())
+                .max();
     }
 
     /** The newest entry of the log that a member has applied. */
     public OptionalLong raftIndex() {
-        return members.stream().flatMapToLong(member -> member.raftIndex().stream()).max();
+        return members.stream()
+                .flatMapToLong(member -> member.raftIndex().stream())
+                .max();
     }
 
     /** How many members answer. */
@@ -72,14 +74,16 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
 
     /** Whether enough members are in touch with the leader for writes. */
     public boolean hasQuorum() {
-        long inTouch = members.stream().filter(member -> member.standing().isInTouch()).count();
+        long inTouch =
+                members.stream().filter(member -> member.standing().isInTouch()).count();
         return inTouch > members.size() / 2;
     }
 
     /** The member at this endpoint; absent when none is known there. */
     public Optional<MemberView> at(Endpoint endpoint) {
         return members.stream()
-                .filter(member -> member.clientUrl().filter(endpoint.uri()::equals).isPresent())
+                .filter(member ->
+                        member.clientUrl().filter(endpoint.uri()::equals).isPresent())
                 .findFirst();
     }
 }

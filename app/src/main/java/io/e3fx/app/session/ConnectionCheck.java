@@ -57,17 +57,13 @@ public final class ConnectionCheck {
      *
      * @param progress told after each step, on the thread that checks
      */
-    public ConnectionCheck(
-            ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress) {
+    public ConnectionCheck(ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress) {
         this(access, clock, progress, STEP_LIMIT);
     }
 
     /** The same with another limit for each connection and each answer. */
     ConnectionCheck(
-            ClusterAccess access,
-            InstantSource clock,
-            Consumer<? super CheckResult> progress,
-            Duration stepLimit) {
+            ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
         this.stepLimit = stepLimit;
         this.access = access;
         this.endpoint = access.endpoints().getFirst();
@@ -85,8 +81,7 @@ public final class ConnectionCheck {
         if (address.isEmpty() || !connect(address.get()) || !shakeHands(address.get())) {
             return result;
         }
-        try (V2Client client =
-                new V2Client(List.of(endpoint), access.options().withLimits(limits()))) {
+        try (V2Client client = new V2Client(List.of(endpoint), access.options().withLimits(limits()))) {
             Optional<String> version = version(client);
             if (version.isPresent() && keys(client, version.get())) {
                 members();
@@ -112,9 +107,7 @@ public final class ConnectionCheck {
         begin();
         String authority = address.getHostAddress() + ":" + endpoint.port();
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address, endpoint.port()),
-                    Math.toIntExact(stepLimit.toMillis()));
+            socket.connect(new InetSocketAddress(address, endpoint.port()), Math.toIntExact(stepLimit.toMillis()));
             return passed(CheckStep.TCP, authority);
         } catch (SocketTimeoutException _) {
             return failed(CheckStep.TCP, new ConnectionFinding.Silent(authority));
@@ -131,8 +124,7 @@ public final class ConnectionCheck {
             return true;
         }
         begin();
-        TlsProbe probe =
-                new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
+        TlsProbe probe = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
         return switch (probe.probe(endpoint, address)) {
             case TlsProbe.Outcome.Trusted trusted -> passed(CheckStep.TLS, trusted.issuer());
             case TlsProbe.Outcome.Not not -> failed(CheckStep.TLS, not.finding());
@@ -173,21 +165,19 @@ public final class ConnectionCheck {
 
     private boolean speaksTls() {
         Endpoint secure = Endpoint.parse("https://" + endpoint.host() + ":" + endpoint.port());
-        TlsProbe probe =
-                new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
+        TlsProbe probe = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
         try {
             InetAddress address = InetAddress.getByName(TlsProbe.host(endpoint));
             return switch (probe.probe(secure, address)) {
                 case TlsProbe.Outcome.Trusted _ -> true;
                 case TlsProbe.Outcome.Not not ->
-                        switch (not.finding()) {
-                            case ConnectionFinding.Expired _,
-                                    ConnectionFinding.OtherName _,
-                                    ConnectionFinding.Untrusted _,
-                                    ConnectionFinding.ClientCertificate _ ->
-                                    true;
-                            default -> false;
-                        };
+                    switch (not.finding()) {
+                        case ConnectionFinding.Expired _,
+                                ConnectionFinding.OtherName _,
+                                ConnectionFinding.Untrusted _,
+                                ConnectionFinding.ClientCertificate _ -> true;
+                        default -> false;
+                    };
             };
         } catch (UnknownHostException _) {
             return false;
@@ -197,9 +187,7 @@ public final class ConnectionCheck {
     private boolean keys(V2Client client, String version) throws InterruptedException {
         begin();
         ApiVersion api =
-                ApiSearch.of(access) instanceof ApiSearch.Result.Found(ApiVersion found)
-                        ? found
-                        : ApiVersion.V2;
+                ApiSearch.of(access) instanceof ApiSearch.Result.Found(ApiVersion found) ? found : ApiVersion.V2;
         result = result.with(api);
         return switch (api) {
             case V2 -> keysOfV2(client, version);
@@ -213,7 +201,8 @@ public final class ConnectionCheck {
             var _ = client.confirm();
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
             begin();
-            return passed(CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
+            return passed(
+                    CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
         } catch (RefusedException refused) {
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
             begin();
@@ -225,8 +214,7 @@ public final class ConnectionCheck {
 
     private ConnectionFinding stranger() {
         return access.credentials()
-                .<ConnectionFinding>map(
-                        user -> new ConnectionFinding.WrongUser(user.user(), access.start()))
+                .<ConnectionFinding>map(user -> new ConnectionFinding.WrongUser(user.user(), access.start()))
                 .orElseGet(ConnectionFinding.NeedsUser::new);
     }
 
@@ -254,14 +242,13 @@ public final class ConnectionCheck {
                 }
                 default -> {
                     if (!reply.isSuccess()) {
-                        yield failed(
-                                CheckStep.KEYS,
-                                new ConnectionFinding.NotEtcd("HTTP " + reply.status()));
+                        yield failed(CheckStep.KEYS, new ConnectionFinding.NotEtcd("HTTP " + reply.status()));
                     }
                     passed(CheckStep.KEYS, "v2");
                     begin();
                     yield passed(
-                            CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
+                            CheckStep.AUTH,
+                            access.credentials().map(Credentials::user).orElse(""));
                 }
             };
         } catch (EtcdException failure) {
@@ -273,7 +260,8 @@ public final class ConnectionCheck {
         begin();
         ClusterAccess found = access.with(result.api().orElse(ApiVersion.V2));
         try (ClusterClient client = found.client(found.options().withLimits(limits()))) {
-            List<Member> members = client.members().value().stream().limit(MOST_MEMBERS).toList();
+            List<Member> members =
+                    client.members().value().stream().limit(MOST_MEMBERS).toList();
             String answering = client.stats().value().id();
             List<ConnectionFinding.Elsewhere> elsewhere =
                     new AdvertisedUrls(access, client).elsewhere(members, answering);
@@ -283,21 +271,16 @@ public final class ConnectionCheck {
             } else {
                 tell(
                         CheckStep.MEMBERS,
-                        new CheckResult.Step.Warned(
-                                taken(), new ConnectionFinding.MembersElsewhere(elsewhere)));
+                        new CheckResult.Step.Warned(taken(), new ConnectionFinding.MembersElsewhere(elsewhere)));
             }
         } catch (EtcdException failure) {
             Problem problem = Problem.of(failure);
-            boolean isRefused =
-                    problem instanceof Problem.Refused(var error)
-                            && error.is(ErrorCode.UNAUTHORIZED);
+            boolean isRefused = problem instanceof Problem.Refused(var error) && error.is(ErrorCode.UNAUTHORIZED);
             tell(
                     CheckStep.MEMBERS,
                     new CheckResult.Step.Warned(
                             taken(),
-                            isRefused
-                                    ? new ConnectionFinding.NeedsUser()
-                                    : new ConnectionFinding.Other(problem)));
+                            isRefused ? new ConnectionFinding.NeedsUser() : new ConnectionFinding.Other(problem)));
         }
     }
 

@@ -23,8 +23,7 @@ public sealed interface ConnectionFinding {
     record TlsServer(String address) implements ConnectionFinding {}
 
     /** The certificate has expired, or is not valid yet. */
-    record Expired(String issuer, Instant notBefore, Instant notAfter)
-            implements ConnectionFinding {}
+    record Expired(String issuer, Instant notBefore, Instant notAfter) implements ConnectionFinding {}
 
     /** The certificate is for other names. */
     record OtherName(String host, List<String> names) implements ConnectionFinding {}

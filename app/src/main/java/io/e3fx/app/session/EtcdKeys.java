@@ -24,13 +24,12 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
     private static final String INTERRUPTED = "the window closed the connection";
 
     /** The v2 API would put question marks in the place of such bytes. */
-    private static final EtcdError NO_TEXT =
-            new EtcdError(
-                    400,
-                    OptionalInt.empty(),
-                    "the v2 API has no keys and values with bytes that are no text",
-                    Optional.empty(),
-                    OptionalLong.empty());
+    private static final EtcdError NO_TEXT = new EtcdError(
+            400,
+            OptionalInt.empty(),
+            "the v2 API has no keys and values with bytes that are no text",
+            Optional.empty(),
+            OptionalLong.empty());
 
     private final ClusterClient client;
     private final ClusterAccess access;
@@ -96,8 +95,8 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
         } catch (EtcdException failure) {
             return switch (Problem.of(failure)) {
                 case Problem.Unknown unknown -> new WriteResult.Unknown(unknown.details());
-                case Problem.Refused refused when refused.error().is(ErrorCode.COMPARE_FAILED) ->
-                        new WriteResult.Conflict();
+                case Problem.Refused refused
+                when refused.error().is(ErrorCode.COMPARE_FAILED) -> new WriteResult.Conflict();
                 case Problem problem -> new WriteResult.NotDone(problem);
             };
         } catch (InterruptedException _) {

@@ -16,8 +16,7 @@ final class FirstChild extends RuntimeException implements Listing {
         super("one is enough", null, false, false);
     }
 
-    static Optional<KeyNode> of(ClusterClient client, String directory)
-            throws EtcdException, InterruptedException {
+    static Optional<KeyNode> of(ClusterClient client, String directory) throws EtcdException, InterruptedException {
         FirstChild found = new FirstChild();
         try {
             client.list(directory, found);

@@ -14,22 +14,21 @@ import java.util.function.BooleanSupplier;
 public interface KeyAccess {
 
     /** Ignores children. */
-    Listing NOTHING =
-            new Listing() {
-                @Override
-                public void begin() {}
+    Listing NOTHING = new Listing() {
+        @Override
+        public void begin() {}
 
-                @Override
-                public void child(KeyNode child) {}
+        @Override
+        public void child(KeyNode child) {}
 
-                @Override
-                public void received(long bytes) {}
+        @Override
+        public void received(long bytes) {}
 
-                @Override
-                public boolean wantsValues() {
-                    return false;
-                }
-            };
+        @Override
+        public boolean wantsValues() {
+            return false;
+        }
+    };
 
     /** Reads a key, or a directory without its children. */
     default ReadResult read(String key) {

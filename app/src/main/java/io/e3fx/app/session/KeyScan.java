@@ -49,9 +49,7 @@ public final class KeyScan {
      * @param listing told all keys and directories; some of them come twice when a member fails
      */
     public Result read(String directory, Listing listing) throws InterruptedException {
-        return pages.isPresent()
-                ? readPages(pages.get(), directory, listing)
-                : readDirectories(directory, listing);
+        return pages.isPresent() ? readPages(pages.get(), directory, listing) : readDirectories(directory, listing);
     }
 
     private static Result readPages(SubtreeListing pages, String directory, Listing listing)
@@ -77,9 +75,7 @@ public final class KeyScan {
                 throw new InterruptedException();
             }
             if (result instanceof ReadResult.Failed(Problem problem)) {
-                boolean isRefused =
-                        problem instanceof Problem.Refused(var error)
-                                && error.is(ErrorCode.UNAUTHORIZED);
+                boolean isRefused = problem instanceof Problem.Refused(var error) && error.is(ErrorCode.UNAUTHORIZED);
                 if (!isRefused) {
                     return new Result.Failed(problem);
                 }

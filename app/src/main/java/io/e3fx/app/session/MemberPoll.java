@@ -138,22 +138,20 @@ final class MemberPoll implements Runnable {
      * lists it.
      */
     private void tellWhereMembersAnswer(ClusterView view) throws InterruptedException {
-        List<Endpoint> listed =
-                view.members().stream()
-                        .flatMap(member -> member.clientUrl().stream())
-                        .map(Endpoint::new)
-                        .toList();
+        List<Endpoint> listed = view.members().stream()
+                .flatMap(member -> member.clientUrl().stream())
+                .map(Endpoint::new)
+                .toList();
         answered.retainAll(listed);
         view.members().stream()
                 .filter(member -> member.standing().isUp())
                 .flatMap(member -> member.clientUrl().stream())
                 .map(Endpoint::new)
                 .forEach(answered::add);
-        List<Endpoint> all =
-                Stream.concat(access.endpoints().stream(), answered.stream())
-                        .distinct()
-                        .limit(MOST_ENDPOINTS)
-                        .toList();
+        List<Endpoint> all = Stream.concat(access.endpoints().stream(), answered.stream())
+                .distinct()
+                .limit(MOST_ENDPOINTS)
+                .toList();
         Map<Endpoint, Standing> standings = new LinkedHashMap<>();
         for (Endpoint endpoint : all) {
             standings.put(endpoint, standing(endpoint, view));
@@ -172,10 +170,9 @@ final class MemberPoll implements Runnable {
         }
         try {
             MemberStats stats = client.via(endpoint).stats().value();
-            boolean isIsolated =
-                    view.members().stream()
-                            .filter(member -> member.id().equals(stats.id()))
-                            .anyMatch(member -> member.standing() == Standing.ISOLATED);
+            boolean isIsolated = view.members().stream()
+                    .filter(member -> member.id().equals(stats.id()))
+                    .anyMatch(member -> member.standing() == Standing.ISOLATED);
             return isIsolated ? Standing.ISOLATED : standing(stats);
         } catch (EtcdException _) {
             return DOWN;
@@ -218,8 +215,7 @@ final class MemberPoll implements Runnable {
     }
 
     /** An answer with the member's indexes. One that refuses the user's question is up all the same. */
-    private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats)
-            throws EtcdException, InterruptedException {
+    private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws EtcdException, InterruptedException {
         try {
             return member.exists(access.startToAsk());
         } catch (RefusedException _) {
@@ -229,10 +225,9 @@ final class MemberPoll implements Runnable {
 
     /** The first of its addresses that may be asked, or else the first. */
     private Endpoint endpoint(Member member) {
-        List<Endpoint> all =
-                member.clientUrls().stream()
-                        .map(url -> access.addresses().reachable(url, lastEndpoint))
-                        .toList();
+        List<Endpoint> all = member.clientUrls().stream()
+                .map(url -> access.addresses().reachable(url, lastEndpoint))
+                .toList();
         return all.stream().filter(access::mayAsk).findFirst().orElse(all.getFirst());
     }
 
@@ -247,15 +242,7 @@ final class MemberPoll implements Runnable {
     private static MemberView view(Member member, Optional<URI> url, Standing standing) {
         OptionalLong none = OptionalLong.empty();
         return new MemberView(
-                member.id(),
-                name(member),
-                url,
-                standing,
-                none,
-                none,
-                none,
-                Optional.empty(),
-                Optional.empty());
+                member.id(), name(member), url, standing, none, none, none, Optional.empty(), Optional.empty());
     }
 
     private static String name(Member member) {

@@ -32,22 +32,13 @@ public record MemberView(
 
     /** The same member with another standing. */
     MemberView with(Standing other) {
-        return new MemberView(
-                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince);
+        return new MemberView(id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince);
     }
 
     /** The same member, silent since then. */
     MemberView since(Instant start) {
         return new MemberView(
-                id,
-                name,
-                clientUrl,
-                standing,
-                raftTerm,
-                raftIndex,
-                etcdIndex,
-                latency,
-                Optional.of(start));
+                id, name, clientUrl, standing, raftTerm, raftIndex, etcdIndex, latency, Optional.of(start));
     }
 
     /** What a member is at the moment. */

@@ -30,8 +30,7 @@ public final class PastKeys {
          * @param compactedIndex up to which the cluster has compacted its history; absent when the history is whole
          * @param isCut whether older changes are left out: there were too many
          */
-        record Found(List<Event> changes, OptionalLong compactedIndex, boolean isCut)
-                implements Result {
+        record Found(List<Event> changes, OptionalLong compactedIndex, boolean isCut) implements Result {
             public Found {
                 changes = List.copyOf(changes);
             }
@@ -54,25 +53,17 @@ public final class PastKeys {
     public Result versions(String key) throws InterruptedException {
         Newest<Long> newest = new Newest<>();
         try {
-            long compacted =
-                    history.past(
-                            key,
-                            Watch.Scope.KEY,
-                            event -> {
-                                if (newest.isEmpty()) {
-                                    event.prevNode()
-                                            .map(PastKeys::version)
-                                            .ifPresent(first -> newest.add(index(first), first));
-                                }
-                                newest.add(
-                                        index(event),
-                                        new Event(event.action(), event.node(), Optional.empty()));
-                            });
+            long compacted = history.past(key, Watch.Scope.KEY, event -> {
+                if (newest.isEmpty()) {
+                    event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
+                }
+                newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
+            });
             if (newest.isEmpty()) {
                 // The key has not changed since the history begins.
                 switch (keys.read(key)) {
-                    case ReadResult.Found(KeyNode now, long _) when !now.isDirectory() ->
-                            newest.add(now.modifiedIndex(), version(now));
+                    case ReadResult.Found(KeyNode now, long _)
+                    when !now.isDirectory() -> newest.add(now.modifiedIndex(), version(now));
                     case ReadResult.Failed(Problem problem) -> {
                         return new Result.Failed(problem);
                     }
@@ -89,13 +80,10 @@ public final class PastKeys {
     public Result changes(Watch place) throws InterruptedException {
         Newest<Map.Entry<Long, String>> newest = new Newest<>();
         try {
-            return newest.found(
-                    history.past(
-                            place.key(),
-                            place.scope(),
-                            event ->
-                                    newest.add(
-                                            Map.entry(index(event), event.node().key()), event)));
+            return newest.found(history.past(
+                    place.key(),
+                    place.scope(),
+                    event -> newest.add(Map.entry(index(event), event.node().key()), event)));
         } catch (EtcdException failure) {
             return new Result.Failed(Problem.of(failure));
         }
@@ -105,16 +93,12 @@ public final class PastKeys {
     public Result deleted(String path) throws InterruptedException {
         Newest<String> newest = new Newest<>();
         try {
-            return newest.found(
-                    history.past(
-                            path,
-                            Watch.Scope.SUBTREE,
-                            event -> {
-                                newest.remove(event.node().key());
-                                if (event.action().isRemoval() && event.prevNode().isPresent()) {
-                                    newest.add(event.node().key(), event);
-                                }
-                            }));
+            return newest.found(history.past(path, Watch.Scope.SUBTREE, event -> {
+                newest.remove(event.node().key());
+                if (event.action().isRemoval() && event.prevNode().isPresent()) {
+                    newest.add(event.node().key(), event);
+                }
+            }));
         } catch (EtcdException failure) {
             return new Result.Failed(Problem.of(failure));
         }
@@ -142,8 +126,7 @@ public final class PastKeys {
         void add(K name, Event event) {
             changes.put(name, event);
             bytes += size(event);
-            while (changes.size() > KEPT.maxNodes()
-                    || (bytes > KEPT.maxValueBytes() && changes.size() > 1)) {
+            while (changes.size() > KEPT.maxNodes() || (bytes > KEPT.maxValueBytes() && changes.size() > 1)) {
                 remove(changes.keySet().iterator().next());
                 isCut = true;
             }

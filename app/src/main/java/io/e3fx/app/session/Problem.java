@@ -44,8 +44,7 @@ public sealed interface Problem {
         return switch (exception) {
             case RefusedException refused -> new Refused(refused.error());
             case UnavailableException unavailable -> of(unavailable);
-            case UnexpectedReplyException unexpected ->
-                    new NotEtcd(unexpected.httpStatus(), message(unexpected));
+            case UnexpectedReplyException unexpected -> new NotEtcd(unexpected.httpStatus(), message(unexpected));
             case OutcomeUnknownException unknown -> new Unknown(message(unknown));
         };
     }
@@ -57,9 +56,7 @@ public sealed interface Problem {
         if (kinds.contains(Attempt.Kind.NO_QUORUM)) {
             return new NoQuorum(details);
         }
-        return kinds.contains(Attempt.Kind.OTHER_CLUSTER)
-                ? new OtherCluster(details)
-                : new Unreachable(details);
+        return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? new OtherCluster(details) : new Unreachable(details);
     }
 
     /** Whether the same request may soon succeed. */

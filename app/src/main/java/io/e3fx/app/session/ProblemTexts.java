@@ -30,10 +30,8 @@ public final class ProblemTexts implements Function<Problem, String> {
             case Problem.Unreachable _ -> texts.get("problem.unreachable");
             case Problem.NoQuorum _ -> texts.get("problem.noQuorum");
             case Problem.OtherCluster _ -> texts.get("problem.otherCluster");
-            case Problem.NotEtcd reply when reply.httpStatus() == NOT_FOUND ->
-                    texts.get("problem.v2off");
-            case Problem.NotEtcd reply when reply.httpStatus() == MISDIRECTED ->
-                    texts.get("problem.host");
+            case Problem.NotEtcd reply when reply.httpStatus() == NOT_FOUND -> texts.get("problem.v2off");
+            case Problem.NotEtcd reply when reply.httpStatus() == MISDIRECTED -> texts.get("problem.host");
             case Problem.NotEtcd _ -> texts.get("problem.notetcd");
             case Problem.Unknown _ -> texts.get("problem.unknown");
         };
@@ -46,7 +44,7 @@ public final class ProblemTexts implements Function<Problem, String> {
         }
         return switch (error.errorCode().getAsInt()) {
             case ErrorCode.KEY_NOT_FOUND ->
-                    texts.get(LostBytes.areIn(cause) ? "problem.100.name" : "problem.100", cause);
+                texts.get(LostBytes.areIn(cause) ? "problem.100.name" : "problem.100", cause);
             case ErrorCode.COMPARE_FAILED -> texts.get("problem.101");
             case ErrorCode.NOT_A_FILE -> texts.get("problem.102", cause);
             case ErrorCode.NOT_A_DIRECTORY -> texts.get("problem.104", cause);

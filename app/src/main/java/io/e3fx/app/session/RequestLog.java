@@ -24,10 +24,7 @@ final class RequestLog implements RequestListener {
      *
      * @param origin the purpose of its requests, except for watches, and for polls that only find a member
      */
-    RequestLog(
-            LoggedRequest.Origin origin,
-            InstantSource clock,
-            Consumer<? super LoggedRequest> sink) {
+    RequestLog(LoggedRequest.Origin origin, InstantSource clock, Consumer<? super LoggedRequest> sink) {
         this.origin = origin;
         this.clock = clock;
         this.sink = sink;
@@ -40,25 +37,18 @@ final class RequestLog implements RequestListener {
     public void ended(Exchange exchange) {
         URI url = exchange.url();
         LoggedRequest.BodyState state = state(exchange);
-        String target =
-                url.getRawQuery() == null
-                        ? url.getRawPath()
-                        : url.getRawPath() + "?" + url.getRawQuery();
-        RawRequest request =
-                RawRequest.parse(
-                        exchange.method(),
-                        target,
-                        exchange.body().filter(_ -> state != LoggedRequest.BodyState.TOO_LARGE));
-        sink.accept(
-                new LoggedRequest(
-                        clock.instant().minus(exchange.duration()),
-                        origin(request),
-                        new Endpoint(URI.create(url.getScheme() + "://" + url.getRawAuthority())),
-                        Secrets.masked(request),
-                        state,
-                        exchange.duration(),
-                        exchange.status(),
-                        exchange.problem()));
+        String target = url.getRawQuery() == null ? url.getRawPath() : url.getRawPath() + "?" + url.getRawQuery();
+        RawRequest request = RawRequest.parse(
+                exchange.method(), target, exchange.body().filter(_ -> state != LoggedRequest.BodyState.TOO_LARGE));
+        sink.accept(new LoggedRequest(
+                clock.instant().minus(exchange.duration()),
+                origin(request),
+                new Endpoint(URI.create(url.getScheme() + "://" + url.getRawAuthority())),
+                Secrets.masked(request),
+                state,
+                exchange.duration(),
+                exchange.status(),
+                exchange.problem()));
     }
 
     private LoggedRequest.Origin origin(RawRequest request) {

@@ -57,8 +57,7 @@ final class RetryingKeys implements KeyAccess {
         Attempts attempts = new Attempts();
         while (true) {
             ReadResult result = keys.list(directory, listing);
-            boolean mayPass =
-                    result instanceof ReadResult.Failed(Problem problem) && problem.mayPass();
+            boolean mayPass = result instanceof ReadResult.Failed(Problem problem) && problem.mayPass();
             if (!mayPass || !attempts.another()) {
                 return result;
             }
@@ -110,36 +109,23 @@ final class RetryingKeys implements KeyAccess {
     /** A guarded directory delete is atomic: it is done if no key is left that existed at its revision. */
     private Past pastDeletion(String directory, long maxRevision) {
         KeyNode node =
-                new KeyNode(
-                        directory,
-                        Optional.empty(),
-                        true,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        0,
-                        0);
+                new KeyNode(directory, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
         Past done = new Past.Done(new Event(Action.DELETE, node, Optional.empty()));
         return switch (new SubtreeReader(this, REREAD).read(directory, isGivenUp, _ -> {})) {
             case SubtreeReader.Result.Missing _ -> done;
             case SubtreeReader.Result.Read(Subtree left) ->
-                    left.keyCount() > 0
-                                    && left.nodes().stream()
-                                            .allMatch(key ->
-                                                    key.isDirectory()
-                                                            || key.createdIndex() > maxRevision)
-                            ? done
-                            : new Past.NotDone();
-            case SubtreeReader.Result.TooLarge _,
-                    SubtreeReader.Result.Failed _,
-                    SubtreeReader.Result.Cancelled _ ->
-                    new Past.Unknown();
+                left.keyCount() > 0
+                                && left.nodes().stream()
+                                        .allMatch(key -> key.isDirectory() || key.createdIndex() > maxRevision)
+                        ? done
+                        : new Past.NotDone();
+            case SubtreeReader.Result.TooLarge _, SubtreeReader.Result.Failed _, SubtreeReader.Result.Cancelled _ ->
+                new Past.Unknown();
         };
     }
 
     private Past past(Write write, long since, Attempts attempts) {
-        if (write instanceof Write.DeleteTree(String directory, OptionalLong maxRevision)
-                && maxRevision.isPresent()) {
+        if (write instanceof Write.DeleteTree(String directory, OptionalLong maxRevision) && maxRevision.isPresent()) {
             return pastDeletion(directory, maxRevision.getAsLong());
         }
         while (true) {
@@ -168,16 +154,14 @@ final class RetryingKeys implements KeyAccess {
                     Write.Swap _,
                     Write.DeleteIf _,
                     Write.DeleteDirectory _,
-                    Write.UpdateDirectory _ ->
-                    true;
+                    Write.UpdateDirectory _ -> true;
             case Write.DeleteTree tree -> tree.maxRevision().isPresent();
             case Write.Set _,
                     Write.Update _,
                     Write.CreateInOrder _,
                     Write.Refresh _,
                     Write.SetDirectory _,
-                    Write.Delete _ ->
-                    false;
+                    Write.Delete _ -> false;
         };
     }
 
@@ -185,9 +169,7 @@ final class RetryingKeys implements KeyAccess {
         if (write instanceof Write.Swap swap) {
             return swap.condition().prevIndex();
         }
-        return write instanceof Write.DeleteIf delete
-                ? delete.condition().prevIndex()
-                : OptionalLong.empty();
+        return write instanceof Write.DeleteIf delete ? delete.condition().prevIndex() : OptionalLong.empty();
     }
 
     /** Whether this write may have made the event; another write with the same event is as good. */
@@ -201,9 +183,9 @@ final class RetryingKeys implements KeyAccess {
             case Write.Update update -> isMade(event, update.value());
             case Write.Swap swap -> isMade(event, swap.value());
             case Write.CreateDirectory _, Write.SetDirectory _, Write.UpdateDirectory _ ->
-                    !event.action().isRemoval() && event.node().isDirectory();
+                !event.action().isRemoval() && event.node().isDirectory();
             case Write.DeleteIf _, Write.Delete _, Write.DeleteDirectory _, Write.DeleteTree _ ->
-                    event.action().isRemoval() && event.action() != Action.EXPIRE;
+                event.action().isRemoval() && event.action() != Action.EXPIRE;
             case Write.CreateInOrder _, Write.Refresh _ -> false;
         };
     }

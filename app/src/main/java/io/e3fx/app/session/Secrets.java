@@ -8,22 +8,19 @@ import java.util.regex.Pattern;
 public final class Secrets {
 
     private static final Pattern USERS = Pattern.compile("/v[23]/auth/.*");
-    private static final Pattern PASSWORD =
-            Pattern.compile("(\"password\"\\s*:\\s*)\"(?:\\\\.|[^\"\\\\])*+\"");
+    private static final Pattern PASSWORD = Pattern.compile("(\"password\"\\s*:\\s*)\"(?:\\\\.|[^\"\\\\])*+\"");
 
     private Secrets() {}
 
     /** The request with stars in the place of a password. */
     public static RawRequest masked(RawRequest request) {
-        if (request.body().isPresent()
-                && request.body().get() instanceof RawRequest.Body.Json json) {
+        if (request.body().isPresent() && request.body().get() instanceof RawRequest.Body.Json json) {
             return new RawRequest(
                     request.method(),
                     request.path(),
                     request.query(),
-                    Optional.of(
-                            new RawRequest.Body.Json(
-                                    PASSWORD.matcher(json.text()).replaceAll("$1\"***\""))));
+                    Optional.of(new RawRequest.Body.Json(
+                            PASSWORD.matcher(json.text()).replaceAll("$1\"***\""))));
         }
         return request;
     }

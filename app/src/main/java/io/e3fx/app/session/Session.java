@@ -68,22 +68,15 @@ public final class Session implements AutoCloseable {
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
         this.client = access.client(options.withListener(actions));
         this.pollClient =
-                access.client(
-                        options.withLimits(
-                                        ClientLimits.defaults()
-                                                .withTimeouts(POLL_CONNECT, POLL_ANSWER))
-                                .withListener(
-                                        new RequestLog(
-                                                LoggedRequest.Origin.POLL, clock, requests)));
-        this.http =
-                client instanceof V2Client same
-                        ? same
-                        : new V2Client(
-                                access.endpoints(),
-                                access.anyCluster().withWriting(writeRule).withListener(actions));
-        this.executor =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name("session-", 0).factory());
+                access.client(options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        this.http = client instanceof V2Client same
+                ? same
+                : new V2Client(
+                        access.endpoints(),
+                        access.anyCluster().withWriting(writeRule).withListener(actions));
+        this.executor = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("session-", 0).factory());
         this.keys = new EtcdKeys(client, access, cluster);
         this.watch = new WatchLoop(client, access.startToAsk(), feed, clock);
         this.poll = new MemberPoll(pollClient, access, executor, clock, members, this::use);
@@ -102,10 +95,7 @@ public final class Session implements AutoCloseable {
 
     /** The current revision, by a linearizable read; absent for the v2 API. Blocks. */
     public Result<OptionalLong> revision() throws InterruptedException {
-        return Result.of(() ->
-                access.api() == ApiVersion.V3
-                        ? client.confirm().etcdIndex()
-                        : OptionalLong.empty());
+        return Result.of(() -> access.api() == ApiVersion.V3 ? client.confirm().etcdIndex() : OptionalLong.empty());
     }
 
     /** The rule that allows or refuses writes. */
@@ -136,15 +126,12 @@ public final class Session implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new RunResult.NotAnswered(
-                    request.isRead()
-                            ? new Problem.Unreachable("interrupted")
-                            : new Problem.Unknown("interrupted"));
+                    request.isRead() ? new Problem.Unreachable("interrupted") : new Problem.Unknown("interrupted"));
         }
     }
 
     private RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        Optional<RawReply> reply =
-                client instanceof V3Client v3 ? v3.send(request) : Optional.empty();
+        Optional<RawReply> reply = client instanceof V3Client v3 ? v3.send(request) : Optional.empty();
         return reply.isPresent() ? reply.get() : http.send(request);
     }
 
@@ -173,16 +160,12 @@ public final class Session implements AutoCloseable {
 
     /** The history of the keys; absent where the API has none. */
     public Optional<PastKeys> past() {
-        return client instanceof KeyHistory history
-                ? Optional.of(new PastKeys(keys, history))
-                : Optional.empty();
+        return client instanceof KeyHistory history ? Optional.of(new PastKeys(keys, history)) : Optional.empty();
     }
 
     /** Reads whole directories, also those that nobody has opened. */
     public KeyScan scan() {
-        return new KeyScan(
-                keys,
-                client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
+        return new KeyScan(keys, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
     }
 
     /** The maintenance of the members' data; absent where the API has none. */
@@ -202,9 +185,7 @@ public final class Session implements AutoCloseable {
     /** The users and roles. */
     public ClusterAccounts accounts() {
         return new ClusterAccounts(
-                client.accounts(),
-                pollClient.accounts(),
-                access.credentials().map(Credentials::user));
+                client.accounts(), pollClient.accounts(), access.credentials().map(Credentials::user));
     }
 
     /** Begins to watch and to ask the members. */
@@ -220,11 +201,10 @@ public final class Session implements AutoCloseable {
 
     /** Asks members that are out of touch with the leader only when all are, because their answers are old. */
     private void use(Map<Endpoint, Standing> standings) {
-        List<Endpoint> inTouch =
-                standings.entrySet().stream()
-                        .filter(entry -> entry.getValue().isInTouch())
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<Endpoint> inTouch = standings.entrySet().stream()
+                .filter(entry -> entry.getValue().isInTouch())
+                .map(Map.Entry::getKey)
+                .toList();
         List<Endpoint> used = inTouch.isEmpty() ? List.copyOf(standings.keySet()) : inTouch;
         client.useEndpoints(used);
         http.useEndpoints(used);

@@ -85,7 +85,8 @@ public final class SubtreeReader {
                         : new Result.TooLarge(nodes.size() + inside.children.size());
             }
             switch (result) {
-                case ReadResult.Missing _ when next.equals(path) -> {
+                case ReadResult.Missing _
+                when next.equals(path) -> {
                     return new Result.Missing();
                 }
                 case ReadResult.Missing _ -> {
@@ -150,8 +151,7 @@ public final class SubtreeReader {
             children.add(child);
             bytes += Subtree.valueBytes(child);
             boolean isTooMuch =
-                    nodesBefore + children.size() > bounds.maxNodes()
-                            || bytesBefore + bytes > bounds.maxValueBytes();
+                    nodesBefore + children.size() > bounds.maxNodes() || bytesBefore + bytes > bounds.maxValueBytes();
             if (isTooMuch) {
                 throw new Enough();
             }

@@ -64,7 +64,8 @@ final class TlsProbe {
         try {
             SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
             X509Certificate certificate = handshake(used, endpoint, address, true);
-            return new Outcome.Trusted(issuer(certificate), certificate.getNotAfter().toInstant());
+            return new Outcome.Trusted(
+                    issuer(certificate), certificate.getNotAfter().toInstant());
         } catch (IOException | GeneralSecurityException failure) {
             return new Outcome.Not(finding(endpoint, address, host, failure));
         }
@@ -76,8 +77,7 @@ final class TlsProbe {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    private ConnectionFinding finding(
-            Endpoint endpoint, InetAddress address, String host, Exception failure) {
+    private ConnectionFinding finding(Endpoint endpoint, InetAddress address, String host, Exception failure) {
         String authority = endpoint.authority();
         if (failure instanceof SocketTimeoutException) {
             return speaksPlain(endpoint, address)
@@ -106,8 +106,7 @@ final class TlsProbe {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(address, endpoint.port()), millis);
             plain.setSoTimeout(millis);
-            plain.getOutputStream()
-                    .write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            plain.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] answer = plain.getInputStream().readNBytes(HTTP.length());
             return new String(answer, StandardCharsets.US_ASCII).equals(HTTP);
         } catch (IOException _) {
@@ -125,17 +124,15 @@ final class TlsProbe {
         if (message.contains("PKIX path")) {
             return new ConnectionFinding.Untrusted(issuer(certificate));
         }
-        boolean isName =
-                message.contains("No subject alternative")
-                        || message.contains("No name matching")
-                        || message.contains("doesn't match");
+        boolean isName = message.contains("No subject alternative")
+                || message.contains("No name matching")
+                || message.contains("doesn't match");
         return isName
                 ? new ConnectionFinding.OtherName(host, names(certificate))
                 : new ConnectionFinding.NoTls(message);
     }
 
-    private X509Certificate handshake(
-            SSLContext used, Endpoint endpoint, InetAddress address, boolean checksName)
+    private X509Certificate handshake(SSLContext used, Endpoint endpoint, InetAddress address, boolean checksName)
             throws IOException {
         int millis = Math.toIntExact(limit.toMillis());
         String host = host(endpoint);
@@ -143,16 +140,14 @@ final class TlsProbe {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(address, port), millis);
             plain.setSoTimeout(millis);
-            try (SSLSocket socket =
-                    (SSLSocket) used.getSocketFactory().createSocket(plain, host, port, true)) {
+            try (SSLSocket socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host, port, true)) {
                 if (checksName) {
                     SSLParameters parameters = socket.getSSLParameters();
                     parameters.setEndpointIdentificationAlgorithm("HTTPS");
                     socket.setSSLParameters(parameters);
                 }
                 socket.startHandshake();
-                if (socket.getSession().getPeerCertificates()[0]
-                        instanceof X509Certificate certificate) {
+                if (socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
                     if (checksName) {
                         waitForRefusal(socket);
                     }
@@ -192,15 +187,11 @@ final class TlsProbe {
         } catch (CertificateParsingException _) {
             // The subject is enough.
         }
-        return names.isEmpty()
-                ? List.of(certificate.getSubjectX500Principal().getName())
-                : List.copyOf(names);
+        return names.isEmpty() ? List.of(certificate.getSubjectX500Principal().getName()) : List.copyOf(names);
     }
 
     /** To look at a certificate that is not trusted; nothing is sent over such a connection. */
     private static SSLContext trustingAll() throws IOException {
-        return new TlsFiles(
-                        Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF)
-                .context();
+        return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF).context();
     }
 }

@@ -35,11 +35,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private long nextIndex;
     private boolean isLive;
 
-    WatchLoop(
-            ClusterClient client,
-            String directory,
-            Consumer<? super WatchUpdate> sink,
-            InstantSource clock) {
+    WatchLoop(ClusterClient client, String directory, Consumer<? super WatchUpdate> sink, InstantSource clock) {
         this.client = client;
         this.directory = directory;
         this.sink = sink;
@@ -92,11 +88,8 @@ final class WatchLoop implements Runnable, AutoCloseable {
         Standing standing = standings.getOrDefault(endpoint, Standing.FOLLOWER);
         if (!standing.isInTouch()) {
             String details = endpoint + ": " + standing;
-            reasonToLeave =
-                    Optional.of(
-                            standing == Standing.LEADERLESS
-                                    ? new Problem.NoQuorum(details)
-                                    : new Problem.Unreachable(details));
+            reasonToLeave = Optional.of(
+                    standing == Standing.LEADERLESS ? new Problem.NoQuorum(details) : new Problem.Unreachable(details));
             stream.close();
         }
     }
@@ -145,8 +138,8 @@ final class WatchLoop implements Runnable, AutoCloseable {
             for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
                 tell(event.get());
             }
-            return reasonToLeave.orElseGet(() ->
-                    new Problem.Unreachable(stream.start().endpoint() + ": the watch was ended"));
+            return reasonToLeave.orElseGet(
+                    () -> new Problem.Unreachable(stream.start().endpoint() + ": the watch was ended"));
         }
     }
 

@@ -25,14 +25,12 @@ final class AboutDialog {
     private AboutDialog() {}
 
     static void show(Window owner, PageContext context) {
-        context.background()
-                .run(AboutDialog::licences, licences -> show(owner, context.texts(), licences));
+        context.background().run(AboutDialog::licences, licences -> show(owner, context.texts(), licences));
     }
 
     private static Optional<String> licences() {
         try {
-            return Optional.of(
-                    Files.readString(NodeRuntime.find().nodeLib().resolveSibling(LICENCES)));
+            return Optional.of(Files.readString(NodeRuntime.find().nodeLib().resolveSibling(LICENCES)));
         } catch (ClusterException | IOException _) {
             return Optional.empty();
         }
@@ -40,8 +38,7 @@ final class AboutDialog {
 
     /** Empty where the application was not packaged. */
     private static String version() {
-        return Objects.requireNonNullElse(
-                AboutDialog.class.getPackage().getImplementationVersion(), "");
+        return Objects.requireNonNullElse(AboutDialog.class.getPackage().getImplementationVersion(), "");
     }
 
     private static void show(Window owner, Texts texts, Optional<String> licences) {
@@ -49,11 +46,9 @@ final class AboutDialog {
         about.initOwner(owner);
         about.setTitle(texts.get("about.title"));
         about.getButtonTypes().setAll(ButtonType.CLOSE);
-        VBox words =
-                new VBox(
-                        Nodes.label(
-                                (texts.get("app.name") + " " + version()).strip(), "dialog-title"),
-                        Nodes.label(texts.get("about.text"), "dialog-sentence"));
+        VBox words = new VBox(
+                Nodes.label((texts.get("app.name") + " " + version()).strip(), "dialog-title"),
+                Nodes.label(texts.get("about.text"), "dialog-sentence"));
         licences.ifPresent(text -> {
             TextArea list = new TextArea(text.strip());
             list.setWrapText(true);

@@ -38,23 +38,19 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             PageContext context) {
         this.cluster = cluster;
         setTop(tabs);
-        editor =
-                new EditorView(
-                        cluster.editor(),
-                        commands,
-                        context.values(),
-                        context.sentences(),
-                        new WindowChanges(cluster.changes(), context.texts()));
-        directory =
-                new DirectoryView(
-                        cluster.keys(), commands, columns, context.texts(), context.clock());
+        editor = new EditorView(
+                cluster.editor(),
+                commands,
+                context.values(),
+                context.sentences(),
+                new WindowChanges(cluster.changes(), context.texts()));
+        directory = new DirectoryView(cluster.keys(), commands, columns, context.texts(), context.clock());
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
     }
 
     /** Lets the menu change the columns of directories. */
     void register(CommandTable table) {
-        table.on(AppCommand.FIT_COLUMNS, directory::fitColumns)
-                .on(AppCommand.RESET_COLUMNS, directory::resetColumns);
+        table.on(AppCommand.FIT_COLUMNS, directory::fitColumns).on(AppCommand.RESET_COLUMNS, directory::resetColumns);
     }
 
     /** Begins to edit the chosen key. */

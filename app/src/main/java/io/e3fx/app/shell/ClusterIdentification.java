@@ -26,22 +26,17 @@ final class ClusterIdentification {
     /** Brings drafts and tabs of before back to a page, until it closes. */
     static Subscription bringBack(Page page, ClusterViewModel cluster, SettingsStore memory) {
         RestoredDrafts drafts = new RestoredDrafts(page);
-        RestoredTabs keys =
-                new RestoredTabs(
-                        cluster.tabs(),
-                        cluster.access(),
-                        page.context().background(),
-                        cluster.keys().top());
-        ClusterIdentification contact =
-                new ClusterIdentification(
-                        cluster,
-                        List.of(
-                                drafts::open,
-                                id -> openMarks(id, cluster, memory),
-                                id ->
-                                        keys.open(
-                                                memory.tabs(id),
-                                                now -> memory.rememberTabs(id, now))));
+        RestoredTabs keys = new RestoredTabs(
+                cluster.tabs(),
+                cluster.access(),
+                page.context().background(),
+                cluster.keys().top());
+        ClusterIdentification contact = new ClusterIdentification(
+                cluster,
+                List.of(
+                        drafts::open,
+                        id -> openMarks(id, cluster, memory),
+                        id -> keys.open(memory.tabs(id), now -> memory.rememberTabs(id, now))));
         return cluster.statusProperty()
                 .subscribe(contact::changed)
                 .and(keys::close)
@@ -52,28 +47,22 @@ final class ClusterIdentification {
         cluster.bookmarks()
                 .open(
                         memory.marks(id).bookmarks(),
-                        now ->
-                                memory.rememberMarks(
-                                        id,
-                                        new KnownClusters.Marks(now, memory.marks(id).watched())));
+                        now -> memory.rememberMarks(
+                                id,
+                                new KnownClusters.Marks(now, memory.marks(id).watched())));
         cluster.watched()
                 .open(
                         memory.marks(id).watched(),
-                        now ->
-                                memory.rememberMarks(
-                                        id,
-                                        new KnownClusters.Marks(
-                                                memory.marks(id).bookmarks(), now)));
+                        now -> memory.rememberMarks(
+                                id, new KnownClusters.Marks(memory.marks(id).bookmarks(), now)));
     }
 
     private void changed(ConnectionStatus status) {
         if (!isMade && status.state() == ConnectionStatus.State.LIVE) {
-            cluster.session()
-                    .clusterId()
-                    .ifPresent(id -> {
-                        isMade = true;
-                        listeners.forEach(listener -> listener.accept(id));
-                    });
+            cluster.session().clusterId().ifPresent(id -> {
+                isMade = true;
+                listeners.forEach(listener -> listener.accept(id));
+            });
         }
     }
 }

@@ -61,8 +61,9 @@ final class ClusterTabs implements AutoCloseable {
     /** What the tab of this cluster says; nothing when it is closed. */
     String title(ShownCluster cluster) {
         return pane.getTabs().stream()
-                .filter(tab ->
-                        workspace(tab).filter(page -> page.cluster().equals(cluster)).isPresent())
+                .filter(tab -> workspace(tab)
+                        .filter(page -> page.cluster().equals(cluster))
+                        .isPresent())
                 .map(Tab::getText)
                 .findFirst()
                 .orElse("");
@@ -70,9 +71,7 @@ final class ClusterTabs implements AutoCloseable {
 
     /** Shows the tab of this page. */
     void show(Workspace page) {
-        pane.getTabs().stream()
-                .filter(tab -> page.equals(tab.getContent()))
-                .forEach(pane.getSelectionModel()::select);
+        pane.getTabs().stream().filter(tab -> page.equals(tab.getContent())).forEach(pane.getSelectionModel()::select);
     }
 
     /** Whether the first page is shown. */
@@ -112,15 +111,15 @@ final class ClusterTabs implements AutoCloseable {
      * @param connection finds it the next time, if that is so
      */
     void open(String title, Object key, Supplier<Workspace> page, Optional<Connection> connection) {
-        Optional<Tab> open = pane.getTabs().stream().filter(tab -> isFor(tab, key)).findFirst();
+        Optional<Tab> open =
+                pane.getTabs().stream().filter(tab -> isFor(tab, key)).findFirst();
         Tab tab = open.orElseGet(() -> new Tab(title));
         if (open.isEmpty()) {
-            tab.setGraphic(
-                    connection
-                            .map(Connection::colour)
-                            .filter(colour -> colour != Connection.Colour.NONE)
-                            .<Node>map(ConnectionsView::mark)
-                            .orElseGet(() -> new IconView(Icon.CLUSTER)));
+            tab.setGraphic(connection
+                    .map(Connection::colour)
+                    .filter(colour -> colour != Connection.Colour.NONE)
+                    .<Node>map(ConnectionsView::mark)
+                    .orElseGet(() -> new IconView(Icon.CLUSTER)));
             tab.setOnClosed(_ -> closeContent(tab));
             fill(tab, new Place(key, page, connection));
             pane.getTabs().add(tab);
@@ -139,8 +138,11 @@ final class ClusterTabs implements AutoCloseable {
                 .findFirst()
                 .ifPresentOrElse(
                         tab -> {
-                            ConnectionStatus now =
-                                    workspace(tab).orElseThrow().cluster().statusProperty().get();
+                            ConnectionStatus now = workspace(tab)
+                                    .orElseThrow()
+                                    .cluster()
+                                    .statusProperty()
+                                    .get();
                             boolean isHere = isFor(tab, key) && !now.isOfOtherCluster();
                             if (!isHere && now.state() != ConnectionStatus.State.LIVE) {
                                 fill(tab, place);
@@ -201,9 +203,7 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     static Optional<Workspace> workspace(Tab tab) {
-        return tab != null && tab.getContent() instanceof Workspace page
-                ? Optional.of(page)
-                : Optional.empty();
+        return tab != null && tab.getContent() instanceof Workspace page ? Optional.of(page) : Optional.empty();
     }
 
     private static void closeContent(Tab tab) {

@@ -69,28 +69,15 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<ClusterView> views = new FxBatch<>(mailbox, members::accept);
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
         session = new Session(access, updates::add, views::add, sent::add, context.clock());
-        leases =
-                session.leases()
-                        .map(all ->
-                                new LeasesViewModel(all, context.background(), context.clock()));
-        logs =
-                memberActions instanceof LocalMembers here
-                        ? Optional.of(new LogsViewModel(here.local(), context.background()))
-                        : Optional.empty();
+        leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), context.clock()));
+        logs = memberActions instanceof LocalMembers here
+                ? Optional.of(new LogsViewModel(here.local(), context.background()))
+                : Optional.empty();
         tasks = new TasksViewModel(context.background(), context.clock());
         changes =
-                new ChangesViewModel(
-                        session.keys(),
-                        tasks,
-                        context.background(),
-                        context.clock(),
-                        this::acceptSilent);
-        keys =
-                new KeyTreeViewModel(
-                        access.start(), access(), context.background(), context.sentences());
-        editor =
-                new EditorViewModel(
-                        access(), context.background(), context.clock(), keys::knownDirectory);
+                new ChangesViewModel(session.keys(), tasks, context.background(), context.clock(), this::acceptSilent);
+        keys = new KeyTreeViewModel(access.start(), access(), context.background(), context.sentences());
+        editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
         onFeeds(editor::accept);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());

@@ -48,13 +48,11 @@ final class CommandPalette extends VBox {
         StackPane.setAlignment(this, Pos.TOP_CENTER);
         Nodes.show(this, false);
         query.textProperty().subscribe(this::filter);
-        sceneProperty()
-                .flatMap(Scene::focusOwnerProperty)
-                .subscribe(owner -> {
-                    if (!query.equals(owner) && !list.equals(owner)) {
-                        Nodes.show(this, false);
-                    }
-                });
+        sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(owner -> {
+            if (!query.equals(owner) && !list.equals(owner)) {
+                Nodes.show(this, false);
+            }
+        });
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
     }
 
@@ -147,8 +145,7 @@ final class CommandPalette extends VBox {
                 menu.setText(command.menu());
                 keys.setText(command.keys());
                 Nodes.show(keys, !command.keys().isEmpty());
-                setAccessibleText(
-                        String.join(", ", command.title(), command.menu(), command.keys()));
+                setAccessibleText(String.join(", ", command.title(), command.menu(), command.keys()));
             }
         }
     }

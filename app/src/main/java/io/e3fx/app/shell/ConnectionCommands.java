@@ -37,10 +37,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * @param show shows a cluster in a tab
      */
     ConnectionCommands(
-            PageHost host,
-            SettingsStore memory,
-            PageContext context,
-            BiConsumer<ClusterAccess, Connection> show) {
+            PageHost host, SettingsStore memory, PageContext context, BiConsumer<ClusterAccess, Connection> show) {
         this.host = host;
         this.memory = memory;
         this.context = context;
@@ -71,19 +68,12 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     public void open(Connection connection) {
         fill(
                 connection,
-                filled ->
-                        filled.ifPresent(ready ->
-                                context.background()
-                                        .runInterruptibly(
-                                                () -> search(ready),
-                                                found ->
-                                                        found.ifPresentOrElse(
-                                                                access ->
-                                                                        show.accept(access, ready),
-                                                                () ->
-                                                                        dialog(nameOf(connection))
-                                                                                .showAndCheck(
-                                                                                        ready)))));
+                filled -> filled.ifPresent(ready -> context.background()
+                        .runInterruptibly(
+                                () -> search(ready),
+                                found -> found.ifPresentOrElse(
+                                        access -> show.accept(access, ready),
+                                        () -> dialog(nameOf(connection)).showAndCheck(ready)))));
     }
 
     /** Shows the pages of the last time again, one after the other, whether their clusters answer or not. */
@@ -94,19 +84,12 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         Runnable next = () -> openAgain(pages.subList(1, pages.size()));
         fill(
                 pages.getFirst(),
-                filled ->
-                        filled.ifPresentOrElse(
-                                ready ->
-                                        context.background()
-                                                .run(
-                                                        () -> access(ready),
-                                                        access -> {
-                                                            access.ifPresentOrElse(
-                                                                    now -> show.accept(now, ready),
-                                                                    () -> warnOfFiles(ready));
-                                                            next.run();
-                                                        }),
-                                next));
+                filled -> filled.ifPresentOrElse(
+                        ready -> context.background().run(() -> access(ready), access -> {
+                            access.ifPresentOrElse(now -> show.accept(now, ready), () -> warnOfFiles(ready));
+                            next.run();
+                        }),
+                        next));
     }
 
     @Override
@@ -130,9 +113,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         host.offer(
                 text("connection.deleted", connection.name()),
                 text("changes.undo"),
-                () ->
-                        memory.connectionsProperty()
-                                .set(Connections.with(all(), Optional.empty(), connection)));
+                () -> memory.connectionsProperty().set(Connections.with(all(), Optional.empty(), connection)));
     }
 
     @Override
@@ -166,9 +147,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         },
                         taken -> {
                             if (taken.problem().isEmpty()) {
-                                memory.connectionsProperty()
-                                        .set(Connections.join(all(), taken.connections()));
-                                host.toast(text("connections.taken", taken.connections().size()));
+                                memory.connectionsProperty().set(Connections.join(all(), taken.connections()));
+                                host.toast(text(
+                                        "connections.taken", taken.connections().size()));
                             } else {
                                 host.warn(text("connections.notTaken", file, taken.problem()));
                             }
@@ -201,17 +182,13 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     /** With the passwords of the keychain, or of the person. */
     private void fill(Connection connection, Consumer<Optional<Connection>> filled) {
-        context.background()
-                .run(
-                        () -> withKeychain(connection),
-                        found -> {
-                            if (found.form().lacksPassword()) {
-                                new PasswordDialog(host.window(), found, context.texts(), filled)
-                                        .show();
-                            } else {
-                                filled.accept(Optional.of(found));
-                            }
-                        });
+        context.background().run(() -> withKeychain(connection), found -> {
+            if (found.form().lacksPassword()) {
+                new PasswordDialog(host.window(), found, context.texts(), filled).show();
+            } else {
+                filled.accept(Optional.of(found));
+            }
+        });
     }
 
     /** With the passwords of the keychain, if it has them. */
@@ -222,12 +199,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** What it takes to connect, with the API that it is best shown by; absent when there is no connection. */
-    private static Optional<ClusterAccess> search(Connection connection)
-            throws InterruptedException {
+    private static Optional<ClusterAccess> search(Connection connection) throws InterruptedException {
         Optional<ClusterAccess> access = access(connection);
-        return access.isPresent()
-                        && ApiSearch.of(access.get())
-                                instanceof ApiSearch.Result.Found(ApiVersion api)
+        return access.isPresent() && ApiSearch.of(access.get()) instanceof ApiSearch.Result.Found(ApiVersion api)
                 ? access.map(found -> found.with(connection.api().orElse(api)))
                 : Optional.empty();
     }
@@ -250,47 +224,39 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private ConnectDialog dialog(Optional<String> oldName) {
-        ConnectDialog dialog =
-                new ConnectDialog(
-                        host.window(),
-                        context.background(),
-                        context.clock(),
-                        context.texts(),
-                        context.sentences(),
-                        new ConnectDialog.Actions() {
-                            @Override
-                            public void open(ClusterAccess access, Connection connection) {
-                                if (!connection.name().isEmpty()) {
-                                    keep(oldName, connection);
-                                }
-                                show.accept(access, connection);
-                            }
+        ConnectDialog dialog = new ConnectDialog(
+                host.window(),
+                context.background(),
+                context.clock(),
+                context.texts(),
+                context.sentences(),
+                new ConnectDialog.Actions() {
+                    @Override
+                    public void open(ClusterAccess access, Connection connection) {
+                        if (!connection.name().isEmpty()) {
+                            keep(oldName, connection);
+                        }
+                        show.accept(access, connection);
+                    }
 
-                            @Override
-                            public void save(Connection connection) {
-                                keep(oldName, connection);
-                                host.toast(text("connection.saved", connection.name()));
-                            }
-                        });
-        dialog.offer(
-                all(),
-                chosen -> context.background().run(() -> withKeychain(chosen), dialog::fill));
+                    @Override
+                    public void save(Connection connection) {
+                        keep(oldName, connection);
+                        host.toast(text("connection.saved", connection.name()));
+                    }
+                });
+        dialog.offer(all(), chosen -> context.background().run(() -> withKeychain(chosen), dialog::fill));
         return dialog;
     }
 
     private void keep(Optional<String> oldName, Connection connection) {
-        memory.connectionsProperty()
-                .set(Connections.with(all(), oldName, connection.withoutPasswords()));
-        if (connection.secrets() == Connection.Secrets.KEYCHAIN
-                && !connection.equals(connection.withoutPasswords())) {
-            context.background()
-                    .run(
-                            () -> passwords.keep(connection.form()),
-                            isKept -> {
-                                if (!isKept) {
-                                    host.warn(text("connection.noKeychain"));
-                                }
-                            });
+        memory.connectionsProperty().set(Connections.with(all(), oldName, connection.withoutPasswords()));
+        if (connection.secrets() == Connection.Secrets.KEYCHAIN && !connection.equals(connection.withoutPasswords())) {
+            context.background().run(() -> passwords.keep(connection.form()), isKept -> {
+                if (!isKept) {
+                    host.warn(text("connection.noKeychain"));
+                }
+            });
         }
     }
 

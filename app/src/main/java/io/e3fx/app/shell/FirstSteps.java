@@ -29,10 +29,9 @@ final class FirstSteps {
     }
 
     private static List<String> v3(Endpoint member) {
-        String etcdctl =
-                member.authority().equals(USUAL_AUTHORITY)
-                        ? "etcdctl "
-                        : "etcdctl --endpoints " + member.authority() + " ";
+        String etcdctl = member.authority().equals(USUAL_AUTHORITY)
+                ? "etcdctl "
+                : "etcdctl --endpoints " + member.authority() + " ";
         String key = Base64.getEncoder().encodeToString(KEY.getBytes(StandardCharsets.UTF_8));
         return List.of(
                 etcdctl + "put " + KEY + " world",

@@ -39,8 +39,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
      * @param access remembers what is changed
      * @param bookmarks where to go
      */
-    KeyCommands(
-            Page page, OperationCommands operations, JournaledKeys access, MarkedKeys bookmarks) {
+    KeyCommands(Page page, OperationCommands operations, JournaledKeys access, MarkedKeys bookmarks) {
         this.bookmarks = bookmarks;
         this.page = page;
         this.cluster = page.cluster();
@@ -55,14 +54,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         new CopyCommands(page).register(table);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.chosenDirectory()))
                 .on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.chosenDirectory()))
-                .on(
-                        AppCommand.NEW_IN_ORDER,
-                        () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.chosenDirectory()))
+                .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.chosenDirectory()))
                 .on(AppCommand.DELETE, operations::deleteChosen)
                 .on(AppCommand.REFRESH, this::refresh)
-                .on(
-                        AppCommand.GO_TO,
-                        () -> new GoToDialog(page, bookmarks, access, this::find).show())
+                .on(AppCommand.GO_TO, () -> new GoToDialog(page, bookmarks, access, this::find).show())
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
     }
 
@@ -128,14 +123,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     private void writeSamples() {
-        page.context()
-                .background()
-                .run(
-                        () -> SampleKeys.write(access),
-                        count -> {
-                            page.host().toast(page.text("samples.done", count));
-                            cluster.keys().reloadAll();
-                        });
+        page.context().background().run(() -> SampleKeys.write(access), count -> {
+            page.host().toast(page.text("samples.done", count));
+            cluster.keys().reloadAll();
+        });
     }
 
     /** Opens what a person calls so. Where the API has keys without a slash in front, one is found when there is no other. */
@@ -151,9 +142,8 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         page.context()
                 .background()
                 .run(
-                        () ->
-                                access.read(path) instanceof ReadResult.Missing
-                                        && access.read(bare) instanceof ReadResult.Found,
+                        () -> access.read(path) instanceof ReadResult.Missing
+                                && access.read(bare) instanceof ReadResult.Found,
                         isBare -> open(isBare ? bare : path));
     }
 

@@ -82,12 +82,7 @@ public record KnownClusters(
         next.remove(address);
         next.addFirst(address);
         return new KnownClusters(
-                connections,
-                open,
-                next.subList(0, Math.min(next.size(), MOST_RECENT)),
-                tabs,
-                production,
-                marks);
+                connections, open, next.subList(0, Math.min(next.size(), MOST_RECENT)), tabs, production, marks);
     }
 
     /** With what is open in this cluster, which was used last now. */
@@ -106,18 +101,18 @@ public record KnownClusters(
 
     /** With these addresses marked as those of clusters that others depend on. */
     KnownClusters withProduction(List<String> addresses) {
-        List<String> next =
-                Stream.concat(addresses.stream(), production.stream())
-                        .distinct()
-                        .limit(MOST_MARKS)
-                        .toList();
+        List<String> next = Stream.concat(addresses.stream(), production.stream())
+                .distinct()
+                .limit(MOST_MARKS)
+                .toList();
         return new KnownClusters(connections, open, recent, tabs, next, marks);
     }
 
     /** With none of these addresses marked. */
     KnownClusters withoutProduction(List<String> addresses) {
-        List<String> next =
-                production.stream().filter(address -> !addresses.contains(address)).toList();
+        List<String> next = production.stream()
+                .filter(address -> !addresses.contains(address))
+                .toList();
         return new KnownClusters(connections, open, recent, tabs, next, marks);
     }
 

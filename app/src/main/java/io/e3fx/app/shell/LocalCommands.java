@@ -66,17 +66,14 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Asks for a name and a size, and starts a new cluster. */
     void found() {
-        List<String> taken =
-                clusters.knownProperty().get().stream().map(LocalClusters.Known::name).toList();
-        new NewClusterDialog(
-                        host.window(),
-                        taken,
-                        texts,
-                        (name, members) -> {
-                            LocalViewModel cluster = clusters.named(name);
-                            cluster.start(members, endpoints -> show(cluster, endpoints));
-                            place.showStart(cluster);
-                        })
+        List<String> taken = clusters.knownProperty().get().stream()
+                .map(LocalClusters.Known::name)
+                .toList();
+        new NewClusterDialog(host.window(), taken, texts, (name, members) -> {
+                    LocalViewModel cluster = clusters.named(name);
+                    cluster.start(members, endpoints -> show(cluster, endpoints));
+                    place.showStart(cluster);
+                })
                 .show();
     }
 
@@ -108,22 +105,17 @@ final class LocalCommands implements LocalClustersView.Actions {
                                 texts.get("deleteCluster.action", name),
                                 SureDialog.Tone.DANGER),
                         texts,
-                        done ->
-                                clusters.delete(
-                                        known,
-                                        problem -> {
-                                            if (problem.isEmpty()) {
-                                                place.close(title(clusters.named(name)));
-                                                host.toast(texts.get("deleteCluster.done", name));
-                                            }
-                                            done.accept(problem);
-                                        }))
+                        done -> clusters.delete(known, problem -> {
+                            if (problem.isEmpty()) {
+                                place.close(title(clusters.named(name)));
+                                host.toast(texts.get("deleteCluster.done", name));
+                            }
+                            done.accept(problem);
+                        }))
                 .show();
     }
 
     private String title(LocalViewModel cluster) {
-        return cluster.isUsual()
-                ? texts.get("local.tab")
-                : texts.get("local.tab.named", cluster.name());
+        return cluster.isUsual() ? texts.get("local.tab") : texts.get("local.tab.named", cluster.name());
     }
 }

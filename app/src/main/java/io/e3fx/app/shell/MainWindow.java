@@ -65,12 +65,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Builds the window in the stage; {@link #show()} shows it. */
-    public MainWindow(
-            Stage stage,
-            LocalClusters clusters,
-            Theme theme,
-            SettingsStore memory,
-            PageContext context) {
+    public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore memory, PageContext context) {
         this.stage = stage;
         this.clusters = clusters;
         this.local = new LocalCommands(clusters, place(), this, context.texts());
@@ -80,28 +75,20 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.statusLine = new StatusLine(context);
         this.notices = new NoticeLine(this::bringToFront, context.texts());
         this.connections = new ConnectionCommands(this, memory, context, this::openRemote);
-        this.welcome =
-                new WelcomePage(
-                        clusters,
-                        local,
-                        connections,
-                        line -> copy(line, context.texts().get("copied.line.CURL")),
-                        context);
+        this.welcome = new WelcomePage(
+                clusters, local, connections, line -> copy(line, context.texts().get("copied.line.CURL")), context);
         this.tabs = new ClusterTabs(welcome, context.texts().get("welcome.tab"));
         ObservableValue<LocalViewModel> chosen =
                 tabs.selectedProperty().map(tab -> local.chosen(ClusterTabs.workspace(tab)));
-        MenuModel menu =
-                new MenuModel(
-                        context.texts(),
-                        theme,
-                        new KeepRunningItem(chosen, context.texts()),
-                        tabs.selectedProperty().map(tab -> ClusterTabs.workspace(tab).isPresent()),
-                        this::run);
+        MenuModel menu = new MenuModel(
+                context.texts(),
+                theme,
+                new KeepRunningItem(chosen, context.texts()),
+                tabs.selectedProperty().map(tab -> ClusterTabs.workspace(tab).isPresent()),
+                this::run);
         palette = new CommandPalette(menu.bar().getMenus(), context.texts());
         register();
-        BorderPane root =
-                new BorderPane(
-                        tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
+        BorderPane root = new BorderPane(tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
         root.getStyleClass().add("window");
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
@@ -118,13 +105,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
         subscriptions.add(theme.appearanceProperty().subscribe(memory::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
-        clusters.onEach(cluster ->
-                subscriptions.add(
-                        LocalNotifications.tell(
-                                cluster,
-                                this,
-                                () -> tabs.isWelcome() && welcome.shows(cluster),
-                                context.texts())));
+        clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
+                cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
         Ticking ticking = new Ticking(TICK, this::showStatus);
         ticking.play();
         subscriptions.add(ticking::stop);
@@ -182,9 +164,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private static String title(Connection connection, ClusterAccess access) {
-        return access.api() == ApiVersion.V2
-                ? connection.name()
-                : connection.name() + " " + access.api();
+        return access.api() == ApiVersion.V2 ? connection.name() : connection.name() + " " + access.api();
     }
 
     /** Shows the cluster at these addresses, which asks for nobody's name. */
@@ -251,8 +231,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public void showAgain(ClusterAccess access, AppCommand then) {
         MemberActions actions = workspace().orElseThrow().cluster().memberActions();
-        tabs.renewSelected(
-                () -> page(access, actions), tabs.connection().map(from -> from.with(access)));
+        tabs.renewSelected(() -> page(access, actions), tabs.connection().map(from -> from.with(access)));
         run(then);
     }
 
@@ -269,10 +248,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         MemberActions actions = page.cluster().memberActions();
         String shown = tabs.selectedProperty().getValue().getText();
         String mark = " " + ApiVersion.V3;
-        String title =
-                shown.endsWith(mark)
-                        ? shown.substring(0, shown.length() - mark.length())
-                        : shown + mark;
+        String title = shown.endsWith(mark) ? shown.substring(0, shown.length() - mark.length()) : shown + mark;
         tabs.open(
                 title,
                 other.identity(),
@@ -296,22 +272,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others =
                 tabs.workspaces().stream().filter(other -> !other.equals(page)).toList();
-        Consumer<Workspace> shown =
-                other -> {
-                    tabs.show(other);
-                    action.accept(other);
-                };
+        Consumer<Workspace> shown = other -> {
+            tabs.show(other);
+            action.accept(other);
+        };
         switch (others.size()) {
             case 0 -> warn(context.texts().get("copyToCluster.none"));
             case 1 -> shown.accept(others.getFirst());
             default ->
-                    new OtherClusterDialog(
-                                    stage,
-                                    others,
-                                    other -> title(other.cluster()),
-                                    context.texts(),
-                                    shown)
-                            .show();
+                new OtherClusterDialog(stage, others, other -> title(other.cluster()), context.texts(), shown).show();
         }
     }
 
@@ -331,9 +300,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private HBox top(MenuModel menu) {
         HBox.setHgrow(menu.bar(), Priority.ALWAYS);
-        Button appearance =
-                Nodes.iconButton(
-                        Icon.SYSTEM, context.texts().get("appearance.toggle"), theme::toggle);
+        Button appearance = Nodes.iconButton(Icon.SYSTEM, context.texts().get("appearance.toggle"), theme::toggle);
         appearance.setId("appearance");
         HBox top = new HBox(menu.bar(), appearance);
         top.setAlignment(Pos.CENTER_LEFT);
@@ -371,21 +338,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.STOP_LOCAL, () -> local.chosen(workspace()).stop())
                 .on(AppCommand.CONNECT, connections::add)
                 .on(AppCommand.CLOSE_TAB, this::closeTab)
-                .on(
-                        AppCommand.QUIT,
-                        () ->
-                                stage.fireEvent(
-                                        new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)))
-                .on(
-                        AppCommand.PREFERENCES,
-                        () -> PreferencesDialog.show(stage, theme, memory, context.texts()))
+                .on(AppCommand.QUIT, () -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)))
+                .on(AppCommand.PREFERENCES, () -> PreferencesDialog.show(stage, theme, memory, context.texts()))
                 .on(AppCommand.PALETTE, palette::showCommands)
                 .on(AppCommand.SHORTCUTS, palette::showShortcuts)
                 .on(AppCommand.ZOOM_IN, () -> theme.zoom(1))
                 .on(AppCommand.ZOOM_OUT, () -> theme.zoom(-1))
-                .on(
-                        AppCommand.ZOOM_RESET,
-                        () -> theme.zoomPercentProperty().set(Theme.WHOLE_PERCENT))
+                .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.WHOLE_PERCENT))
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context));
     }
 

@@ -24,15 +24,14 @@ import javafx.scene.input.KeyEvent;
 /** The menu bar: every command with its shortcut, possible or not, never missing. */
 final class MenuModel {
 
-    private static final List<AppCommand> FIRST =
-            List.of(
-                    AppCommand.EDIT,
-                    AppCommand.NEXT_TAB,
-                    AppCommand.PREVIOUS_TAB,
-                    AppCommand.FOCUS_TREE,
-                    AppCommand.FOCUS_EDITOR,
-                    AppCommand.FOCUS_MEMBERS,
-                    AppCommand.FOCUS_TOOLS);
+    private static final List<AppCommand> FIRST = List.of(
+            AppCommand.EDIT,
+            AppCommand.NEXT_TAB,
+            AppCommand.PREVIOUS_TAB,
+            AppCommand.FOCUS_TREE,
+            AppCommand.FOCUS_EDITOR,
+            AppCommand.FOCUS_MEMBERS,
+            AppCommand.FOCUS_TOOLS);
 
     private final Texts texts;
     private final Consumer<AppCommand> run;
@@ -57,14 +56,8 @@ final class MenuModel {
                                         AppCommand.NEW_DIRECTORY,
                                         AppCommand.NEW_IN_ORDER,
                                         AppCommand.FILES),
-                                List.of(
-                                        AppCommand.START_LOCAL,
-                                        AppCommand.NEW_LOCAL,
-                                        AppCommand.CONNECT),
-                                List.of(
-                                        AppCommand.CLOSE_TAB,
-                                        AppCommand.PREFERENCES,
-                                        AppCommand.QUIT)),
+                                List.of(AppCommand.START_LOCAL, AppCommand.NEW_LOCAL, AppCommand.CONNECT),
+                                List.of(AppCommand.CLOSE_TAB, AppCommand.PREFERENCES, AppCommand.QUIT)),
                         menu(
                                 "editMenu",
                                 Tools.commands(Place.EDIT),
@@ -87,17 +80,10 @@ final class MenuModel {
                         clusterMenu(keepRunning),
                         menu(
                                 "keyMenu",
-                                List.of(
-                                        AppCommand.EDIT,
-                                        AppCommand.SAVE,
-                                        AppCommand.COMPARE,
-                                        AppCommand.REVERT),
+                                List.of(AppCommand.EDIT, AppCommand.SAVE, AppCommand.COMPARE, AppCommand.REVERT),
                                 List.of(AppCommand.LAY_OUT, AppCommand.MINIFY),
                                 join(
-                                        List.of(
-                                                AppCommand.RENAME,
-                                                AppCommand.DUPLICATE,
-                                                AppCommand.TTL),
+                                        List.of(AppCommand.RENAME, AppCommand.DUPLICATE, AppCommand.TTL),
                                         Tools.commands(Place.KEYS),
                                         List.of(
                                                 AppCommand.MOVE_TO,
@@ -105,17 +91,11 @@ final class MenuModel {
                                                 AppCommand.COPY_TO_OTHER_API,
                                                 AppCommand.COPY_TO_CLUSTER,
                                                 AppCommand.WRITE)),
-                                join(
-                                        List.of(AppCommand.HISTORY, AppCommand.DELETED),
-                                        Tools.commands(Place.PAST)),
+                                join(List.of(AppCommand.HISTORY, AppCommand.DELETED), Tools.commands(Place.PAST)),
                                 List.of(AppCommand.DELETE)),
-                        menu(
-                                "help",
-                                List.of(AppCommand.PALETTE, AppCommand.SHORTCUTS),
-                                List.of(AppCommand.ABOUT)));
-        hasCluster.subscribe(isThere ->
-                items.forEach(
-                        (command, item) -> item.setDisable(command.needsCluster() && !isThere)));
+                        menu("help", List.of(AppCommand.PALETTE, AppCommand.SHORTCUTS), List.of(AppCommand.ABOUT)));
+        hasCluster.subscribe(
+                isThere -> items.forEach((command, item) -> item.setDisable(command.needsCluster() && !isThere)));
     }
 
     /**
@@ -123,17 +103,15 @@ final class MenuModel {
      * tree or table takes F2 for itself even where its lines can't be edited.
      */
     void press(KeyEvent press) {
-        zoom(press)
-                .ifPresent(command -> {
-                    press.consume();
-                    run.accept(command);
-                });
+        zoom(press).ifPresent(command -> {
+            press.consume();
+            run.accept(command);
+        });
         for (AppCommand command : FIRST) {
-            boolean fits =
-                    command.shortcut()
-                            .map(KeyCombination::valueOf)
-                            .filter(keys -> keys.match(press))
-                            .isPresent();
+            boolean fits = command.shortcut()
+                    .map(KeyCombination::valueOf)
+                    .filter(keys -> keys.match(press))
+                    .isPresent();
             if (fits && isPossible(command)) {
                 press.consume();
                 run.accept(command);
@@ -169,35 +147,30 @@ final class MenuModel {
     }
 
     private Menu clusterMenu(MenuItem keepRunning) {
-        Menu cluster =
-                menu(
-                        "cluster",
-                        List.of(AppCommand.START_LOCAL, AppCommand.STOP_LOCAL),
-                        join(
-                                List.of(AppCommand.RECONNECT),
-                                Tools.commands(Place.CLUSTER),
-                                List.of(AppCommand.PRODUCTION, AppCommand.LOAD_SAMPLES)));
+        Menu cluster = menu(
+                "cluster",
+                List.of(AppCommand.START_LOCAL, AppCommand.STOP_LOCAL),
+                join(
+                        List.of(AppCommand.RECONNECT),
+                        Tools.commands(Place.CLUSTER),
+                        List.of(AppCommand.PRODUCTION, AppCommand.LOAD_SAMPLES)));
         cluster.getItems().add(2, keepRunning);
         return cluster;
     }
 
     private Menu viewMenu(Theme theme) {
-        Menu view =
-                menu(
-                        "view",
-                        List.of(AppCommand.GO_TO, AppCommand.REFRESH, AppCommand.OTHER_API),
-                        List.of(
-                                AppCommand.FOCUS_TREE,
-                                AppCommand.FOCUS_EDITOR,
-                                AppCommand.FOCUS_MEMBERS,
-                                AppCommand.FOCUS_TOOLS),
-                        List.of(
-                                AppCommand.OPEN_IN_TAB,
-                                AppCommand.NEXT_TAB,
-                                AppCommand.PREVIOUS_TAB),
-                        List.of(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS),
-                        List.of(AppCommand.ZOOM_IN, AppCommand.ZOOM_OUT, AppCommand.ZOOM_RESET),
-                        List.of());
+        Menu view = menu(
+                "view",
+                List.of(AppCommand.GO_TO, AppCommand.REFRESH, AppCommand.OTHER_API),
+                List.of(
+                        AppCommand.FOCUS_TREE,
+                        AppCommand.FOCUS_EDITOR,
+                        AppCommand.FOCUS_MEMBERS,
+                        AppCommand.FOCUS_TOOLS),
+                List.of(AppCommand.OPEN_IN_TAB, AppCommand.NEXT_TAB, AppCommand.PREVIOUS_TAB),
+                List.of(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS),
+                List.of(AppCommand.ZOOM_IN, AppCommand.ZOOM_OUT, AppCommand.ZOOM_RESET),
+                List.of());
         ToggleGroup group = new ToggleGroup();
         for (Settings.Appearance appearance : Settings.Appearance.values()) {
             RadioMenuItem item = new RadioMenuItem(texts.get("appearance." + appearance));

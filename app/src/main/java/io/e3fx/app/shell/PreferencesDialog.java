@@ -25,29 +25,21 @@ final class PreferencesDialog {
         dialog.setTitle(texts.get("preferences.title"));
         dialog.getButtonTypes().setAll(ButtonType.CLOSE);
         ChoiceBox<Settings.Appearance> appearance =
-                choice(
-                        "appearance",
-                        List.of(Settings.Appearance.values()),
-                        value -> texts.get("appearance." + value));
+                choice("appearance", List.of(Settings.Appearance.values()), value -> texts.get("appearance." + value));
         appearance.valueProperty().bindBidirectional(theme.appearanceProperty());
-        ChoiceBox<Integer> zoom =
-                choice("zoom", Theme.ZOOMS, value -> texts.get("preferences.percent", value));
+        ChoiceBox<Integer> zoom = choice("zoom", Theme.ZOOMS, value -> texts.get("preferences.percent", value));
         zoom.valueProperty().bindBidirectional(theme.zoomPercentProperty());
         zoom.setOnAction(_ -> dialog.getDialogPane().getScene().getWindow().sizeToScene());
         ChoiceBox<Settings.Language> language =
-                choice(
-                        "language",
-                        List.of(Settings.Language.values()),
-                        value -> texts.get("language." + value));
+                choice("language", List.of(Settings.Language.values()), value -> texts.get("language." + value));
         language.setValue(memory.settings().preferences().language());
         language.valueProperty().subscribe((Consumer<Settings.Language>) memory::remember);
-        VBox content =
-                new VBox(
-                        Nodes.label(texts.get("preferences.title"), "dialog-title"),
-                        RequestDialog.field(texts.get("preferences.appearance"), appearance),
-                        RequestDialog.field(texts.get("preferences.zoom"), zoom),
-                        RequestDialog.field(texts.get("preferences.language"), language),
-                        Nodes.label(texts.get("preferences.language.remark"), "remark"));
+        VBox content = new VBox(
+                Nodes.label(texts.get("preferences.title"), "dialog-title"),
+                RequestDialog.field(texts.get("preferences.appearance"), appearance),
+                RequestDialog.field(texts.get("preferences.zoom"), zoom),
+                RequestDialog.field(texts.get("preferences.language"), language),
+                Nodes.label(texts.get("preferences.language.remark"), "remark"));
         content.getStyleClass().add("dialog-content");
         dialog.getDialogPane().getStyleClass().add("request-dialog");
         dialog.getDialogPane().setContent(Dialogs.scrolling(content));
@@ -59,18 +51,17 @@ final class PreferencesDialog {
         choice.setId("preferences-" + name);
         choice.getItems().setAll(values);
         choice.setMaxWidth(Double.MAX_VALUE);
-        choice.setConverter(
-                new StringConverter<>() {
-                    @Override
-                    public String toString(T value) {
-                        return value == null ? "" : text.apply(value);
-                    }
+        choice.setConverter(new StringConverter<>() {
+            @Override
+            public String toString(T value) {
+                return value == null ? "" : text.apply(value);
+            }
 
-                    @Override
-                    public T fromString(String typed) {
-                        throw new UnsupportedOperationException("nothing is typed");
-                    }
-                });
+            @Override
+            public T fromString(String typed) {
+                throw new UnsupportedOperationException("nothing is typed");
+            }
+        });
         return choice;
     }
 }

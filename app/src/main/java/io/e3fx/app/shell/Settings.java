@@ -67,12 +67,7 @@ public record Settings(
      * @param columns how wide the columns of directories are
      * @param members whether the members' cards are shown
      */
-    public record Dividers(
-            double tree,
-            double details,
-            double tools,
-            ColumnWidths columns,
-            CardsVisibility members) {
+    public record Dividers(double tree, double details, double tools, ColumnWidths columns, CardsVisibility members) {
 
         /** What holds before one was moved. */
         public static Dividers defaults() {
@@ -93,17 +88,12 @@ public record Settings(
     /** What holds before anything was changed. */
     public static Settings defaults() {
         return new Settings(
-                Preferences.defaults(),
-                Optional.empty(),
-                Dividers.defaults(),
-                Wrapping.ON,
-                KnownClusters.none());
+                Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, KnownClusters.none());
     }
 
     /** With another appearance. */
     public Settings with(Appearance newAppearance) {
-        return with(
-                new Preferences(newAppearance, preferences.zoomPercent(), preferences.language()));
+        return with(new Preferences(newAppearance, preferences.zoomPercent(), preferences.language()));
     }
 
     /** With everything larger or smaller. */
@@ -113,8 +103,7 @@ public record Settings(
 
     /** With texts in another language. */
     Settings with(Language newLanguage) {
-        return with(
-                new Preferences(preferences.appearance(), preferences.zoomPercent(), newLanguage));
+        return with(new Preferences(preferences.appearance(), preferences.zoomPercent(), newLanguage));
     }
 
     private Settings with(Preferences newPreferences) {

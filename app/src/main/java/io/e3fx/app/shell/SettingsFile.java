@@ -32,13 +32,10 @@ public final class SettingsFile {
         }
         if (os.contains("win")) {
             String appData = environment.get("APPDATA");
-            return appData == null || appData.isBlank()
-                    ? userHome.resolve("e3fx")
-                    : Path.of(appData, "e3fx");
+            return appData == null || appData.isBlank() ? userHome.resolve("e3fx") : Path.of(appData, "e3fx");
         }
         String config = environment.get("XDG_CONFIG_HOME");
-        return (config == null || config.isBlank() ? userHome.resolve(".config") : Path.of(config))
-                .resolve("e3fx");
+        return (config == null || config.isBlank() ? userHome.resolve(".config") : Path.of(config)).resolve("e3fx");
     }
 
     /**
@@ -52,10 +49,7 @@ public final class SettingsFile {
     /** What was saved last. */
     public synchronized Loaded load() {
         try {
-            Settings found =
-                    Files.exists(file)
-                            ? SettingsJson.parse(Files.readString(file))
-                            : Settings.defaults();
+            Settings found = Files.exists(file) ? SettingsJson.parse(Files.readString(file)) : Settings.defaults();
             return new Loaded(found, Optional.empty());
         } catch (IOException | IllegalArgumentException _) {
             return new Loaded(Settings.defaults(), Optional.of(keepDamaged()));
@@ -82,11 +76,7 @@ public final class SettingsFile {
         Path next = file.resolveSibling(FILE_NAME + ".new");
         Files.writeString(next, SettingsJson.render(settings), StandardCharsets.UTF_8);
         try {
-            Files.move(
-                    next,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
             throw new IOException("cannot write " + file + ": " + failure.getMessage(), failure);
         }

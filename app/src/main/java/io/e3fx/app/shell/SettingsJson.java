@@ -35,41 +35,36 @@ final class SettingsJson {
         clusters.tabs().forEach((clusterId, open) -> tabs.add(json(clusterId, open)));
         List<JsonObject> marks = new ArrayList<>();
         clusters.marks()
-                .forEach((clusterId, marked) ->
-                        marks.add(
-                                JsonObject.EMPTY
-                                        .with("cluster", clusterId)
-                                        .with("paths", marked.bookmarks())
-                                        .with("watched", marked.watched())));
-        JsonObject json =
-                JsonObject.EMPTY
-                        .with("version", VERSION)
-                        .with("appearance", settings.preferences().appearance().name())
-                        .with("zoomPercent", settings.preferences().zoomPercent())
-                        .with("language", settings.preferences().language().name())
-                        .with("wrapping", settings.wrapping().name())
-                        .with("treeDivider", dividers.tree())
-                        .with("detailsDivider", dividers.details())
-                        .with("toolsDivider", dividers.tools())
-                        .with("members", dividers.members().name())
-                        .with("columns", columns)
-                        .with("recent", clusters.recent())
-                        .with("production", clusters.production())
-                        .with("tabs", tabs)
-                        .with("bookmarks", marks)
-                        .with("connections", json(clusters.connections()))
-                        .with("open", json(clusters.open()));
+                .forEach((clusterId, marked) -> marks.add(JsonObject.EMPTY
+                        .with("cluster", clusterId)
+                        .with("paths", marked.bookmarks())
+                        .with("watched", marked.watched())));
+        JsonObject json = JsonObject.EMPTY
+                .with("version", VERSION)
+                .with("appearance", settings.preferences().appearance().name())
+                .with("zoomPercent", settings.preferences().zoomPercent())
+                .with("language", settings.preferences().language().name())
+                .with("wrapping", settings.wrapping().name())
+                .with("treeDivider", dividers.tree())
+                .with("detailsDivider", dividers.details())
+                .with("toolsDivider", dividers.tools())
+                .with("members", dividers.members().name())
+                .with("columns", columns)
+                .with("recent", clusters.recent())
+                .with("production", clusters.production())
+                .with("tabs", tabs)
+                .with("bookmarks", marks)
+                .with("connections", json(clusters.connections()))
+                .with("open", json(clusters.open()));
         // A window that was never shown is nowhere.
-        Optional<Settings.Bounds> place =
-                settings.bounds().filter(at -> Double.isFinite(at.x() + at.y()));
+        Optional<Settings.Bounds> place = settings.bounds().filter(at -> Double.isFinite(at.x() + at.y()));
         if (place.isPresent()) {
             Settings.Bounds bounds = place.get();
-            json =
-                    json.with("x", bounds.x())
-                            .with("y", bounds.y())
-                            .with("width", bounds.width())
-                            .with("height", bounds.height())
-                            .with("maximized", bounds.isMaximized());
+            json = json.with("x", bounds.x())
+                    .with("y", bounds.y())
+                    .with("width", bounds.width())
+                    .with("height", bounds.height())
+                    .with("maximized", bounds.isMaximized());
         }
         return json.toString();
     }
@@ -110,12 +105,9 @@ final class SettingsJson {
         return json.objects(name).stream().map(ConnectionsJson::connection).toList();
     }
 
-    private static Settings.Preferences preferences(
-            JsonObject json, Settings.Preferences defaults) {
+    private static Settings.Preferences preferences(JsonObject json, Settings.Preferences defaults) {
         return new Settings.Preferences(
-                text(json, "appearance")
-                        .map(Settings.Appearance::valueOf)
-                        .orElse(defaults.appearance()),
+                text(json, "appearance").map(Settings.Appearance::valueOf).orElse(defaults.appearance()),
                 number(json, "zoomPercent")
                         .map(Double::intValue)
                         .filter(Theme.ZOOMS::contains)
@@ -128,9 +120,7 @@ final class SettingsJson {
                 number(json, "treeDivider").orElse(defaults.tree()),
                 number(json, "detailsDivider").orElse(defaults.details()),
                 number(json, "toolsDivider").orElse(defaults.tools()),
-                json.fields().containsKey("columns")
-                        ? columns(json.object("columns"))
-                        : defaults.columns(),
+                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns(),
                 text(json, "members").map(CardsVisibility::valueOf).orElse(defaults.members()));
     }
 
@@ -143,18 +133,12 @@ final class SettingsJson {
     }
 
     private static Optional<Settings.Bounds> bounds(JsonObject json) {
-        List<Double> numbers =
-                Stream.of("x", "y", "width", "height")
-                        .flatMap(name -> number(json, name).stream())
-                        .toList();
+        List<Double> numbers = Stream.of("x", "y", "width", "height")
+                .flatMap(name -> number(json, name).stream())
+                .toList();
         return numbers.size() == 4
-                ? Optional.of(
-                        new Settings.Bounds(
-                                numbers.get(0),
-                                numbers.get(1),
-                                numbers.get(2),
-                                numbers.get(3),
-                                json.is("maximized")))
+                ? Optional.of(new Settings.Bounds(
+                        numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), json.is("maximized")))
                 : Optional.empty();
     }
 
@@ -163,8 +147,7 @@ final class SettingsJson {
         for (JsonObject each : json.objects("tabs")) {
             text(each, "cluster")
                     .filter(_ -> tabs.size() < KnownClusters.MOST_CLUSTERS)
-                    .ifPresent(id ->
-                            tabs.put(id, new OpenTabs(each.texts("paths"), text(each, "shown"))));
+                    .ifPresent(id -> tabs.put(id, new OpenTabs(each.texts("paths"), text(each, "shown"))));
         }
         return tabs;
     }
@@ -172,9 +155,7 @@ final class SettingsJson {
     private static Map<String, Marks> marks(JsonObject json) {
         Map<String, Marks> marks = new LinkedHashMap<>();
         for (JsonObject each : json.objects("bookmarks")) {
-            text(each, "cluster")
-                    .ifPresent(id ->
-                            marks.put(id, new Marks(each.texts("paths"), each.texts("watched"))));
+            text(each, "cluster").ifPresent(id -> marks.put(id, new Marks(each.texts("paths"), each.texts("watched"))));
         }
         return marks;
     }
@@ -184,8 +165,6 @@ final class SettingsJson {
     }
 
     private static Optional<Double> number(JsonObject json, String name) {
-        return json.fields().get(name) instanceof Number number
-                ? Optional.of(number.doubleValue())
-                : Optional.empty();
+        return json.fields().get(name) instanceof Number number ? Optional.of(number.doubleValue()) : Optional.empty();
     }
 }

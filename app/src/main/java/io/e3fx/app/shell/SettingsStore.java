@@ -30,8 +30,7 @@ public final class SettingsStore {
     private final SettingsFile file;
     private final Background background;
     private final Consumer<String> warn;
-    private final ObjectProperty<ColumnWidths> columns =
-            new SimpleObjectProperty<>(ColumnWidths.styled());
+    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
     private final ObjectProperty<CardsVisibility> visibility = new SimpleObjectProperty<>();
     private final ObjectProperty<List<String>> production = new SimpleObjectProperty<>();
     private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
@@ -42,8 +41,7 @@ public final class SettingsStore {
      *
      * @param warn told when settings can't be saved
      */
-    public SettingsStore(
-            SettingsFile file, Settings settings, Background background, Consumer<String> warn) {
+    public SettingsStore(SettingsFile file, Settings settings, Background background, Consumer<String> warn) {
         this.file = file;
         this.settings = settings;
         this.background = background;
@@ -53,9 +51,11 @@ public final class SettingsStore {
         connections.subscribe(
                 now -> change(this.settings.with(this.settings.clusters().with(now))));
         columns.set(settings.dividers().columns());
-        columns.subscribe(now -> change(this.settings.with(this.settings.dividers().with(now))));
+        columns.subscribe(
+                now -> change(this.settings.with(this.settings.dividers().with(now))));
         visibility.set(settings.dividers().members());
-        visibility.subscribe(now -> change(this.settings.with(this.settings.dividers().with(now))));
+        visibility.subscribe(
+                now -> change(this.settings.with(this.settings.dividers().with(now))));
     }
 
     /** How wide the columns of directories are, on all pages; kept as they change. */
@@ -127,14 +127,8 @@ public final class SettingsStore {
 
     /** Keeps where the window is. */
     public void remember(Stage stage) {
-        change(
-                settings.with(
-                        new Settings.Bounds(
-                                stage.getX(),
-                                stage.getY(),
-                                stage.getWidth(),
-                                stage.getHeight(),
-                                stage.isMaximized())));
+        change(settings.with(new Settings.Bounds(
+                stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight(), stage.isMaximized())));
     }
 
     /** What was open in this cluster when it was used last. */
@@ -183,14 +177,10 @@ public final class SettingsStore {
     }
 
     private static boolean isOnScreen(Settings.Bounds bounds) {
-        return Screen.getScreensForRectangle(
-                        bounds.x() + LEAST_VISIBLE / 2, bounds.y(), LEAST_VISIBLE, LEAST_VISIBLE)
+        return Screen.getScreensForRectangle(bounds.x() + LEAST_VISIBLE / 2, bounds.y(), LEAST_VISIBLE, LEAST_VISIBLE)
                 .stream()
                 .anyMatch(screen ->
-                        screen.getVisualBounds()
-                                .contains(
-                                        bounds.x() + LEAST_VISIBLE,
-                                        bounds.y() + LEAST_VISIBLE / 2));
+                        screen.getVisualBounds().contains(bounds.x() + LEAST_VISIBLE, bounds.y() + LEAST_VISIBLE / 2));
     }
 
     private void change(Settings next) {

@@ -31,8 +31,7 @@ final class StaleBanner {
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
      */
-    StaleBanner(
-            MemberActions members, Runnable reconnect, Runnable showOther, PageContext context) {
+    StaleBanner(MemberActions members, Runnable reconnect, Runnable showOther, PageContext context) {
         this.members = members;
         this.context = context;
         this.start = small(Icon.START, "stale.start", members::startAll);
@@ -58,14 +57,11 @@ final class StaleBanner {
         } else if (isOther) {
             say("stale.other", sentence, showOther);
         } else {
-            boolean lacksQuorum = problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
+            boolean lacksQuorum =
+                    problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
             Instant present = context.clock().instant();
             Duration age = Duration.between(now.since().orElse(present), present);
-            say(
-                    lacksQuorum ? "stale.noQuorum" : "stale.title",
-                    sentence,
-                    retry,
-                    Durations.text(age));
+            say(lacksQuorum ? "stale.noQuorum" : "stale.title", sentence, retry, Durations.text(age));
         }
     }
 

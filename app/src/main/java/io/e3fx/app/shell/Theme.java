@@ -52,20 +52,18 @@ public final class Theme implements AutoCloseable {
     /** Dresses all windows that are shown from now on. */
     public Theme(Settings.Appearance beginning) {
         this.appearance = new SimpleObjectProperty<>(beginning);
-        ListChangeListener<Window> dressing =
-                change -> {
-                    while (change.next()) {
-                        change.getAddedSubList().forEach(this::dress);
-                    }
-                };
+        ListChangeListener<Window> dressing = change -> {
+            while (change.next()) {
+                change.getAddedSubList().forEach(this::dress);
+            }
+        };
         Window.getWindows().addListener(dressing);
         subscriptions.add(() -> Window.getWindows().removeListener(dressing));
         subscriptions.add(appearance.subscribe(_ -> apply()));
-        subscriptions.add(
-                zoomPercent.subscribe((_, percent) -> {
-                    common = zoomed(percent);
-                    List.copyOf(Window.getWindows()).forEach(this::dress);
-                }));
+        subscriptions.add(zoomPercent.subscribe((_, percent) -> {
+            common = zoomed(percent);
+            List.copyOf(Window.getWindows()).forEach(this::dress);
+        }));
         subscriptions.add(Platform.getPreferences().colorSchemeProperty().subscribe(_ -> apply()));
     }
 
@@ -114,9 +112,7 @@ public final class Theme implements AutoCloseable {
 
     private void apply() {
         Application.setUserAgentStylesheet(
-                isDark()
-                        ? new PrimerDark().getUserAgentStylesheet()
-                        : new PrimerLight().getUserAgentStylesheet());
+                isDark() ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet());
         List.copyOf(Window.getWindows()).forEach(this::dress);
     }
 
@@ -131,13 +127,10 @@ public final class Theme implements AutoCloseable {
         if (percent == WHOLE_PERCENT) {
             return COMMON;
         }
-        try (InputStream in =
-                Objects.requireNonNull(Theme.class.getResourceAsStream(COMMON_NAME))) {
+        try (InputStream in = Objects.requireNonNull(Theme.class.getResourceAsStream(COMMON_NAME))) {
             String sheet = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            String larger =
-                    LENGTH.matcher(sheet)
-                            .replaceAll(length ->
-                                    Integer.parseInt(length.group(1)) * percent / 100.0 + "px");
+            String larger = LENGTH.matcher(sheet)
+                    .replaceAll(length -> Integer.parseInt(length.group(1)) * percent / 100.0 + "px");
             return "data:text/css;base64,"
                     + Base64.getEncoder().encodeToString(larger.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {

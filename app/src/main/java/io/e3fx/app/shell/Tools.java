@@ -20,36 +20,20 @@ import java.util.function.BiFunction;
 /** The tools of each cluster's page, in the order of their panes. A new one is one line here. */
 final class Tools {
 
-    private static final List<Kind> ALL =
-            List.of(
-                    new Kind(
-                            RequestsTool.COMMANDS,
-                            (page, of) -> new RequestsTool(page, of.requests(), of.access())),
-                    new Kind(
-                            EventsTool.COMMANDS,
-                            (page, of) -> new EventsTool(page, of.changes(), of.watched())),
-                    new Kind(
-                            ChangesTool.COMMANDS,
-                            (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
-                    new Kind(
-                            SearchTool.COMMANDS,
-                            (page, of) ->
-                                    new SearchTool(
-                                            page,
-                                            new OperationCommands(page, of.changes(), of.tasks()),
-                                            of.bookmarks())),
-                    new Kind(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
-                    new Kind(
-                            MaintenanceTool.COMMANDS,
-                            (page, of) -> new MaintenanceTool(page, of.members())),
-                    new Kind(
-                            LogsTool.COMMANDS,
-                            (page, of) -> new LogsTool(page, of.members(), of.logs())),
-                    new Kind(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
-                    new Kind(AccountsTool.COMMANDS, (page, _) -> new AccountsTool(page)),
-                    new Kind(
-                            ExchangeTool.COMMANDS,
-                            (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
+    private static final List<Kind> ALL = List.of(
+            new Kind(RequestsTool.COMMANDS, (page, of) -> new RequestsTool(page, of.requests(), of.access())),
+            new Kind(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
+            new Kind(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
+            new Kind(
+                    SearchTool.COMMANDS,
+                    (page, of) -> new SearchTool(
+                            page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
+            new Kind(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
+            new Kind(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
+            new Kind(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
+            new Kind(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
+            new Kind(AccountsTool.COMMANDS, (page, _) -> new AccountsTool(page)),
+            new Kind(ExchangeTool.COMMANDS, (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
 
     private Tools() {}
 
@@ -66,6 +50,5 @@ final class Tools {
         return ALL.stream().map(kind -> kind.create().apply(page, cluster)).toList();
     }
 
-    private record Kind(
-            List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {}
+    private record Kind(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {}
 }

@@ -25,12 +25,9 @@ import javafx.scene.input.KeyEvent;
  */
 final class TreeMenu {
 
-    private static final KeyCombination COPY =
-            new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
-    private static final KeyCombination CUT =
-            new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
-    private static final KeyCombination PASTE =
-            new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination CUT = new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
 
     private static final KeyCombination DELETE = new KeyCodeCombination(KeyCode.DELETE);
 
@@ -45,12 +42,7 @@ final class TreeMenu {
     private final MenuItem edit;
     private final MenuItem copyValue;
 
-    TreeMenu(
-            KeyTreeView tree,
-            KeyTreeViewModel model,
-            Consumer<AppCommand> commands,
-            TreeDrops drops,
-            Texts texts) {
+    TreeMenu(KeyTreeView tree, KeyTreeViewModel model, Consumer<AppCommand> commands, TreeDrops drops, Texts texts) {
         this.model = model;
         this.commands = commands;
         this.texts = texts;
@@ -108,23 +100,17 @@ final class TreeMenu {
     }
 
     private Menu more() {
-        Menu more =
-                menu(
-                        "tree.menu.more",
-                        item(AppCommand.MOVE_TO),
-                        item(AppCommand.COPY_TO),
-                        item(AppCommand.COPY_TO_OTHER_API),
-                        item(AppCommand.WRITE),
-                        new SeparatorMenuItem(),
-                        item(AppCommand.HISTORY),
-                        item(AppCommand.DELETED));
+        Menu more = menu(
+                "tree.menu.more",
+                item(AppCommand.MOVE_TO),
+                item(AppCommand.COPY_TO),
+                item(AppCommand.COPY_TO_OTHER_API),
+                item(AppCommand.WRITE),
+                new SeparatorMenuItem(),
+                item(AppCommand.HISTORY),
+                item(AppCommand.DELETED));
         more.getItems().addAll(items(AppCommand.Place.PAST));
-        more.getItems()
-                .addAll(
-                        new SeparatorMenuItem(),
-                        item("tree.menu.refresh", this::refresh),
-                        openAll,
-                        closeAll);
+        more.getItems().addAll(new SeparatorMenuItem(), item("tree.menu.refresh", this::refresh), openAll, closeAll);
         return more;
     }
 

@@ -65,17 +65,15 @@ final class TreePane extends BorderPane implements AutoCloseable {
         new TreeMenu(tree, model, commands, drops, texts);
         buildFilter(find);
         buildApis(api);
-        Button newDirectory =
-                button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
+        Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, api == ApiVersion.V2);
-        HBox title =
-                new HBox(
-                        Nodes.label(texts.get("tree.title"), "section-title"),
-                        apis,
-                        Nodes.spacer(),
-                        button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY),
-                        newDirectory,
-                        button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
+        HBox title = new HBox(
+                Nodes.label(texts.get("tree.title"), "section-title"),
+                apis,
+                Nodes.spacer(),
+                button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY),
+                newDirectory,
+                button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
         title.setAlignment(Pos.CENTER_LEFT);
         title.getStyleClass().add("tree-title");
         VBox head = new VBox(title, filter);
@@ -90,21 +88,14 @@ final class TreePane extends BorderPane implements AutoCloseable {
         chosen.setMaxWidth(Double.MAX_VALUE);
         setBottom(chosen);
         subscriptions.add(model.selectionProperty().subscribe(this::showChosen));
-        firstKey =
-                Nodes.button(
-                        Icon.ADD_KEY,
-                        texts.get("tree.newKey"),
-                        () -> commands.accept(AppCommand.NEW_KEY),
-                        Styles.ACCENT);
+        firstKey = Nodes.button(
+                Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.accept(AppCommand.NEW_KEY), Styles.ACCENT);
         empty.say(
                 Icon.KEY,
                 texts.get("tree.none.title"),
                 texts.get("tree.none.sentence", api, api.other()),
                 firstKey,
-                Nodes.button(
-                        Icon.BOOK,
-                        texts.get("tree.samples"),
-                        () -> commands.accept(AppCommand.LOAD_SAMPLES)));
+                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.accept(AppCommand.LOAD_SAMPLES)));
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
@@ -119,10 +110,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         apis.getStyleClass().add("apis");
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
             ToggleButton choice = new ToggleButton(api.toString());
-            choice.getStyleClass()
-                    .addAll(
-                            api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL,
-                            Styles.SMALL);
+            choice.getStyleClass().addAll(api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL, Styles.SMALL);
             choice.setId("api-" + api);
             choice.setAccessibleText(texts.get("tree.api", api));
             choice.setTooltip(new Tooltip(texts.get("tree.api", api)));
@@ -172,45 +160,34 @@ final class TreePane extends BorderPane implements AutoCloseable {
         filter.setTooltip(new Tooltip(texts.get("tree.filter.tooltip")));
         filter.setLeft(new IconView(Icon.SEARCH));
         Button clear =
-                Nodes.iconButton(
-                        Icon.CLOSE,
-                        texts.get("tree.filter.clear"),
-                        filter::clear,
-                        Styles.SMALL,
-                        "clear");
+                Nodes.iconButton(Icon.CLOSE, texts.get("tree.filter.clear"), filter::clear, Styles.SMALL, "clear");
         clear.setFocusTraversable(false);
         filter.setRight(clear);
         Nodes.shownWhen(clear, filter.textProperty().isNotEmpty());
         HBox.setHgrow(filter, Priority.ALWAYS);
-        model.filterProperty()
-                .bind(
-                        filter.textProperty()
-                                .map(text -> text.startsWith("/") ? text.substring(1) : text));
-        filter.addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ENTER && filter.getText().startsWith("/")) {
-                        String typed = filter.getText();
-                        filter.clear();
-                        find.accept(typed);
-                        focusTree();
-                    } else if (press.getCode() == KeyCode.ESCAPE) {
-                        filter.clear();
-                        focusTree();
-                    } else if (press.getCode() == KeyCode.DOWN) {
-                        focusTree();
-                    }
-                });
+        model.filterProperty().bind(filter.textProperty().map(text -> text.startsWith("/") ? text.substring(1) : text));
+        filter.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER && filter.getText().startsWith("/")) {
+                String typed = filter.getText();
+                filter.clear();
+                find.accept(typed);
+                focusTree();
+            } else if (press.getCode() == KeyCode.ESCAPE) {
+                filter.clear();
+                focusTree();
+            } else if (press.getCode() == KeyCode.DOWN) {
+                focusTree();
+            }
+        });
     }
 
     /** What is typed in the tree goes into the filter; a slash begins a path. */
     private void typed(KeyEvent typed) {
         String text = typed.getCharacter();
-        boolean isText =
-                !text.isBlank()
-                        && !Character.isISOControl(text.charAt(0))
-                        && !typed.isShortcutDown()
-                        && !typed.isAltDown();
+        boolean isText = !text.isBlank()
+                && !Character.isISOControl(text.charAt(0))
+                && !typed.isShortcutDown()
+                && !typed.isAltDown();
         if (isText) {
             focusFilter();
             filter.setText(text);

@@ -24,7 +24,8 @@ final class ValueCommands {
                 .on(AppCommand.MINIFY, value(editor, ValuePane::minify))
                 .on(
                         AppCommand.WRAP,
-                        () -> choices.wrapsProperty().set(!choices.wrapsProperty().get()));
+                        () -> choices.wrapsProperty()
+                                .set(!choices.wrapsProperty().get()));
     }
 
     /** Finds in what is in sight: the value, a comparison, or the result of a merge. */

@@ -87,13 +87,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Texts texts = context.texts();
         getStyleClass().addAll("welcome", "edge-to-edge");
         localCard = localCard(clusters.usual());
-        connect =
-                Nodes.button(
-                        Icon.CONNECT,
-                        texts.get("connect.action"),
-                        this::connect,
-                        Styles.ACCENT,
-                        "large-button");
+        connect = Nodes.button(Icon.CONNECT, texts.get("connect.action"), this::connect, Styles.ACCENT, "large-button");
         connect.setId("connect");
         cards.getChildren().setAll(localCard, connectCard());
         cards.getStyleClass().add("choice-cards");
@@ -110,13 +104,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         known.getStyleClass().add("known-clusters");
         HBox.setHgrow(known, Priority.ALWAYS);
         firstSteps.getStyleClass().add("first-steps");
-        subscriptions.add(
-                clusters.usual()
-                        .addressesProperty()
-                        .subscribe(now ->
-                                now.stream()
-                                        .findFirst()
-                                        .ifPresent(first -> showFirstSteps(first, copy))));
+        subscriptions.add(clusters.usual()
+                .addressesProperty()
+                .subscribe(now -> now.stream().findFirst().ifPresent(first -> showFirstSteps(first, copy))));
         HBox below = new HBox(known, firstSteps);
         below.getStyleClass().add("choice-cards");
         VBox column = new VBox(hero(), cards, below, promise);
@@ -159,15 +149,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Shows these addresses, the last one that was used first. */
     void showRecent(List<String> addresses) {
-        recent.getChildren()
-                .setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
+        recent.getChildren().setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
         if (addresses.isEmpty()) {
             recent.getChildren().add(Nodes.label(context.texts().get("recent.none"), "remark"));
         }
         for (String text : addresses) {
-            Button row =
-                    Nodes.button(
-                            Icon.HISTORY, text, () -> connectTo(text), Styles.FLAT, "recent-row");
+            Button row = Nodes.button(Icon.HISTORY, text, () -> connectTo(text), Styles.FLAT, "recent-row");
             row.setAlignment(Pos.CENTER_LEFT);
             row.setMaxWidth(Double.MAX_VALUE);
             recent.getChildren().add(row);
@@ -185,10 +172,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         mark.setFitWidth(MARK_SIZE);
         mark.setFitHeight(MARK_SIZE);
         mark.setSmooth(true);
-        VBox words =
-                new VBox(
-                        Nodes.label(context.texts().get("welcome.title"), "hero-title"),
-                        Nodes.label(context.texts().get("welcome.subtitle"), "hero-subtitle"));
+        VBox words = new VBox(
+                Nodes.label(context.texts().get("welcome.title"), "hero-title"),
+                Nodes.label(context.texts().get("welcome.subtitle"), "hero-subtitle"));
         words.setAlignment(Pos.CENTER_LEFT);
         HBox hero = new HBox(mark, words);
         hero.setAlignment(Pos.CENTER_LEFT);
@@ -198,13 +184,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Lines for the member that answers, or will. */
     private void showFirstSteps(Endpoint address, Consumer<String> copy) {
-        firstSteps
-                .getChildren()
-                .setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
+        firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            firstSteps
-                    .getChildren()
-                    .add(Nodes.label(context.texts().get("steps." + api.name()), "steps-api"));
+            firstSteps.getChildren().add(Nodes.label(context.texts().get("steps." + api.name()), "steps-api"));
             for (String line : FirstSteps.lines(api, address)) {
                 firstSteps.getChildren().add(command(line, copy));
             }
@@ -215,13 +197,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Label code = Nodes.label(line, "command-text");
         code.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(code, Priority.ALWAYS);
-        HBox box =
-                new HBox(
-                        code,
-                        Nodes.iconButton(
-                                Icon.COPY,
-                                context.texts().get("details.curl.copy", line),
-                                () -> copy.accept(line)));
+        HBox box = new HBox(
+                code,
+                Nodes.iconButton(Icon.COPY, context.texts().get("details.curl.copy", line), () -> copy.accept(line)));
         box.setAlignment(Pos.CENTER_LEFT);
         box.getStyleClass().add("command");
         return box;
@@ -231,12 +209,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Texts texts = context.texts();
         StackPane picture = new StackPane(new IconView(Icon.CONNECT));
         picture.getStyleClass().add("choice-picture");
-        HBox head =
-                new HBox(
-                        picture,
-                        new VBox(
-                                Nodes.label(texts.get("connect.title"), "choice-title"),
-                                Nodes.label(texts.get("connect.subtitle"), "choice-subtitle")));
+        HBox head = new HBox(
+                picture,
+                new VBox(
+                        Nodes.label(texts.get("connect.title"), "choice-title"),
+                        Nodes.label(texts.get("connect.subtitle"), "choice-subtitle")));
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("choice-head");
         address.setId("address");
@@ -252,12 +229,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         hint.setWrapText(true);
         VBox space = new VBox();
         VBox.setVgrow(space, Priority.ALWAYS);
-        Button options =
-                Nodes.button(
-                        Icon.SETTINGS,
-                        texts.get("connect.options"),
-                        () -> connecting.ask(address.getText()),
-                        "large-button");
+        Button options = Nodes.button(
+                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.ask(address.getText()), "large-button");
         options.setId("connect-options");
         HBox buttons = new HBox(connect, options);
         buttons.getStyleClass().add("choice-buttons");
@@ -274,10 +247,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         try {
             var _ = Endpoint.parseList(text);
         } catch (IllegalArgumentException wrong) {
-            problem.say(
-                    Banner.Tone.DANGER,
-                    context.texts().get("connect.wrong"),
-                    String.valueOf(wrong.getMessage()));
+            problem.say(Banner.Tone.DANGER, context.texts().get("connect.wrong"), String.valueOf(wrong.getMessage()));
             return;
         }
         problem.hide();

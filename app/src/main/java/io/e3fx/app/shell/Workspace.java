@@ -66,40 +66,28 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         safeguard = new Safeguard(cluster, context, host);
         Page page = new Page(cluster, safeguard, context, host);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        KeyCommands keyCommands =
-                new KeyCommands(page, operations, cluster.access(), cluster.bookmarks());
-        stale =
-                new StaleBanner(
-                        cluster.memberActions(),
-                        cluster.session()::reconnect,
-                        host::showOtherCluster,
-                        context);
+        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks());
+        stale = new StaleBanner(cluster.memberActions(), cluster.session()::reconnect, host::showOtherCluster, context);
         ApiVersion api = cluster.session().access().api();
-        treePane =
-                new TreePane(
-                        cluster.keys(), api, commands::run, keyCommands::find, operations, context);
+        treePane = new TreePane(cluster.keys(), api, commands::run, keyCommands::find, operations, context);
         context.background().run(cluster.session()::servesOtherApi, treePane::showApis);
         tabs = new TabCommands(page, cluster.tabs());
-        center =
-                new CenterPane(
-                        cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
-        detailsView =
-                new DetailsView(
-                        cluster.editor(),
-                        keyCommands,
-                        context.texts(),
-                        ttlPane(context),
-                        api,
-                        cluster::requestText,
-                        context.background().mailbox());
-        membersView =
-                new MembersView(
-                        cluster.members(),
-                        memory.cardsProperty(),
-                        url -> host.copy(url, context.texts().get("copied.url")),
-                        this::showLog,
-                        context.texts(),
-                        context.clock());
+        center = new CenterPane(cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
+        detailsView = new DetailsView(
+                cluster.editor(),
+                keyCommands,
+                context.texts(),
+                ttlPane(context),
+                api,
+                cluster::requestText,
+                context.background().mailbox());
+        membersView = new MembersView(
+                cluster.members(),
+                memory.cardsProperty(),
+                url -> host.copy(url, context.texts().get("copied.url")),
+                this::showLog,
+                context.texts(),
+                context.clock());
         split = new SplitPane(treePane, center, detailsView);
         center.setMinWidth(LEAST_CENTER_WIDTH);
         split.setDividerPositions(dividers.tree(), dividers.details());
@@ -115,7 +103,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);
         treePane.showDrafts(cluster.editor().draftKeysProperty());
-        treePane.showMarks(cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
+        treePane.showMarks(
+                cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, this, center::focusValue);
         register(host);
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
@@ -197,18 +186,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private TtlPane ttlPane(PageContext context) {
-        TtlViewModel model =
-                new TtlViewModel(
-                        cluster.access(),
-                        context.background(),
-                        context.clock(),
-                        editor()::reload,
-                        (key, change) -> safeguard.beforeDetaching(List.of(key), change));
+        TtlViewModel model = new TtlViewModel(
+                cluster.access(),
+                context.background(),
+                context.clock(),
+                editor()::reload,
+                (key, change) -> safeguard.beforeDetaching(List.of(key), change));
         TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), context.clock());
-        cluster.session()
-                .leases()
-                .ifPresent(
-                        leases -> pane.showLeases(leases, context.background(), this::showLease));
+        cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
         return pane;
     }
 
@@ -223,13 +208,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void register(PagesHost host) {
-        commands.on(
-                        AppCommand.EDIT,
-                        () -> {
-                            if (safeguard.mayWrite()) {
-                                center.edit();
-                            }
-                        })
+        commands.on(AppCommand.EDIT, () -> {
+                    if (safeguard.mayWrite()) {
+                        center.edit();
+                    }
+                })
                 .on(AppCommand.PRODUCTION, this::toggleProduction)
                 .on(AppCommand.SAVE, editor()::save)
                 .on(AppCommand.COMPARE, center::toggleComparison)

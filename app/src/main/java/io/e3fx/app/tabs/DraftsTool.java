@@ -28,23 +28,18 @@ public final class DraftsTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        DraftsView view =
-                new DraftsView(
-                        editor,
-                        path -> {
-                            tabs.open(path);
-                            commands.run(AppCommand.FOCUS_EDITOR);
-                        },
-                        page.context().texts());
+        DraftsView view = new DraftsView(
+                editor,
+                path -> {
+                    tabs.open(path);
+                    commands.run(AppCommand.FOCUS_EDITOR);
+                },
+                page.context().texts());
         StringProperty title = panes.add("drafts", page.text("drafts.title"), Icon.EDIT, view);
         subscriptions.add(view::close);
-        subscriptions.add(
-                editor.draftKeysProperty()
-                        .subscribe(keys ->
-                                title.set(
-                                        keys.isEmpty()
-                                                ? page.text("drafts.title")
-                                                : page.text("drafts.title.count", keys.size()))));
+        subscriptions.add(editor.draftKeysProperty()
+                .subscribe(keys -> title.set(
+                        keys.isEmpty() ? page.text("drafts.title") : page.text("drafts.title.count", keys.size()))));
     }
 
     /** Says what becomes of the drafts, and ends. */

@@ -43,12 +43,8 @@ final class KeyTabHandle extends HBox {
         setAccessibleRole(AccessibleRole.TAB_ITEM);
         title.setMaxWidth(LONGEST_TITLE);
         title.setMnemonicParsing(false);
-        Button close =
-                Nodes.iconButton(
-                        Icon.CLOSE,
-                        texts.get("tabs.close", path),
-                        () -> host.close(path::equals),
-                        Styles.SMALL);
+        Button close = Nodes.iconButton(
+                Icon.CLOSE, texts.get("tabs.close", path), () -> host.close(path::equals), Styles.SMALL);
         close.setFocusTraversable(false);
         getChildren().addAll(glyph, title, dot, close);
         Tooltip.install(this, new Tooltip(path));
@@ -67,12 +63,11 @@ final class KeyTabHandle extends HBox {
         setFocusTraversable(isShown);
         pseudoClassStateChanged(SELECTED, isShown);
         pseudoClassStateChanged(PREVIEW, !isPinned);
-        setAccessibleText(
-                texts.get(
-                        "tabs.tab.accessible",
-                        path,
-                        isPinned ? "" : texts.get("tabs.tab.preview"),
-                        hasDraft ? texts.get("tabs.tab.draft") : ""));
+        setAccessibleText(texts.get(
+                "tabs.tab.accessible",
+                path,
+                isPinned ? "" : texts.get("tabs.tab.preview"),
+                hasDraft ? texts.get("tabs.tab.draft") : ""));
         notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTED);
     }
 
@@ -96,8 +91,11 @@ final class KeyTabHandle extends HBox {
 
     private ContextMenu menu() {
         MenuItem keep = item("tabs.menu.keep", () -> model.open(path));
-        keep.setDisable(
-                model.tabsProperty().get().tab(path).filter(KeyTabs.Tab::isPinned).isPresent());
+        keep.setDisable(model.tabsProperty()
+                .get()
+                .tab(path)
+                .filter(KeyTabs.Tab::isPinned)
+                .isPresent());
         return new ContextMenu(
                 item("tabs.menu.close", () -> host.close(path::equals)),
                 item("tabs.menu.closeOthers", () -> host.close(other -> !other.equals(path))),

@@ -76,42 +76,40 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     /** Lets the tab of this path stay, if it has one. */
     KeyTabs pin(String path) {
         return new KeyTabs(
-                tabs.stream().map(tab -> tab.path().equals(path) ? tab.pinned() : tab).toList(),
+                tabs.stream()
+                        .map(tab -> tab.path().equals(path) ? tab.pinned() : tab)
+                        .toList(),
                 shown);
     }
 
     /** Without these; if the shown one is among them, the one that was shown last before is. */
     KeyTabs close(Predicate<String> isClosed) {
         List<Tab> left = tabs.stream().filter(tab -> !isClosed.test(tab.path())).toList();
-        Optional<String> next =
-                shown.filter(path -> !isClosed.test(path))
-                        .or(() ->
-                                left.stream()
-                                        .max(Comparator.comparingLong(Tab::shownAs))
-                                        .map(Tab::path));
+        Optional<String> next = shown.filter(path -> !isClosed.test(path))
+                .or(() -> left.stream()
+                        .max(Comparator.comparingLong(Tab::shownAs))
+                        .map(Tab::path));
         return new KeyTabs(left, next);
     }
 
     /** The tabs that stay; when they are too many, those that were shown last. */
     public OpenTabs staying() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
-        Set<String> latest =
-                pinned.stream()
-                        .sorted(Comparator.comparingLong(Tab::shownAs).reversed())
-                        .limit(OpenTabs.MOST_TABS)
-                        .map(Tab::path)
-                        .collect(Collectors.toSet());
+        Set<String> latest = pinned.stream()
+                .sorted(Comparator.comparingLong(Tab::shownAs).reversed())
+                .limit(OpenTabs.MOST_TABS)
+                .map(Tab::path)
+                .collect(Collectors.toSet());
         return new OpenTabs(
                 pinned.stream().map(Tab::path).filter(latest::contains).toList(), shown);
     }
 
     /** With tabs of before to the left of what is open already, as far as there is room; what is shown stays. */
     KeyTabs withBefore(OpenTabs before) {
-        Stream<Tab> returning =
-                before.paths().stream()
-                        .filter(path -> tab(path).isEmpty())
-                        .limit(Math.max(0, MOST_TABS - tabs.size()))
-                        .map(path -> new Tab(path, true, 0));
+        Stream<Tab> returning = before.paths().stream()
+                .filter(path -> tab(path).isEmpty())
+                .limit(Math.max(0, MOST_TABS - tabs.size()))
+                .map(path -> new Tab(path, true, 0));
         KeyTabs next = new KeyTabs(Stream.concat(returning, tabs.stream()).toList(), shown);
         return before.paths().stream().reduce(next, KeyTabs::pin, (_, last) -> last);
     }
@@ -121,7 +119,8 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
         int now = shown.map(path -> place(tab -> tab.path().equals(path))).orElse(-1);
         return now < 0
                 ? Optional.empty()
-                : Optional.of(tabs.get(Math.floorMod(now + distance, tabs.size())).path());
+                : Optional.of(
+                        tabs.get(Math.floorMod(now + distance, tabs.size())).path());
     }
 
     /**
@@ -132,8 +131,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
         Map<String, String> titles = new HashMap<>();
         Map<String, List<String>> alike =
                 tabs.stream().map(Tab::path).collect(Collectors.groupingBy(path -> end(path, 1)));
-        alike.values()
-                .forEach(paths -> paths.forEach(path -> titles.put(path, title(path, paths))));
+        alike.values().forEach(paths -> paths.forEach(path -> titles.put(path, title(path, paths))));
         return titles;
     }
 
@@ -168,10 +166,10 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
             return this;
         }
         Comparator<Tab> order =
-                Comparator.comparing((Tab tab) -> isKept.test(tab.path()))
-                        .thenComparingLong(Tab::shownAs);
-        Optional<Tab> victim =
-                tabs.stream().filter(tab -> !shown.equals(Optional.of(tab.path()))).min(order);
+                Comparator.comparing((Tab tab) -> isKept.test(tab.path())).thenComparingLong(Tab::shownAs);
+        Optional<Tab> victim = tabs.stream()
+                .filter(tab -> !shown.equals(Optional.of(tab.path())))
+                .min(order);
         return close(path -> victim.filter(tab -> tab.path().equals(path)).isPresent());
     }
 

@@ -63,8 +63,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
      *
      * @param drafts the keys with something typed and not saved
      */
-    public KeyTabsView(
-            KeyTabsViewModel model, ObservableValue<Set<String>> drafts, Host host, Texts texts) {
+    public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<String>> drafts, Host host, Texts texts) {
         this.model = model;
         this.drafts = drafts;
         this.host = host;
@@ -117,14 +116,12 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
             strip.getChildren().setAll(shown);
         }
         Nodes.show(this, !shown.isEmpty());
-        now.shown()
-                .map(handles::get)
-                .ifPresent(handle -> {
-                    if (hadFocus) {
-                        handle.requestFocus();
-                    }
-                    reveal(handle);
-                });
+        now.shown().map(handles::get).ifPresent(handle -> {
+            if (hadFocus) {
+                handle.requestFocus();
+            }
+            reveal(handle);
+        });
     }
 
     private KeyTabHandle handle(String path) {
@@ -173,15 +170,14 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
 
     private void list() {
         all.getItems()
-                .setAll(
-                        model.paths().stream()
-                                .map(path -> {
-                                    MenuItem item = new MenuItem(path);
-                                    item.setMnemonicParsing(false);
-                                    item.setOnAction(_ -> model.show(path));
-                                    return item;
-                                })
-                                .toList());
+                .setAll(model.paths().stream()
+                        .map(path -> {
+                            MenuItem item = new MenuItem(path);
+                            item.setMnemonicParsing(false);
+                            item.setOnAction(_ -> model.show(path));
+                            return item;
+                        })
+                        .toList());
     }
 
     private void pressed(KeyEvent press) {
@@ -189,8 +185,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
             case LEFT -> model.previous();
             case RIGHT -> model.next();
             case ENTER, SPACE -> host.focusContent();
-            case DELETE ->
-                    model.tabsProperty().get().shown().ifPresent(path -> host.close(path::equals));
+            case DELETE -> model.tabsProperty().get().shown().ifPresent(path -> host.close(path::equals));
             default -> {
                 return;
             }

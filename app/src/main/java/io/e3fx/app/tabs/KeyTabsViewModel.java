@@ -54,8 +54,7 @@ public final class KeyTabsViewModel {
      */
     public void openAgain(OpenTabs before, String first) {
         boolean isUntouched =
-                tabs.get().tabs().stream()
-                        .allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
+                tabs.get().tabs().stream().allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
         set(tabs.get().withBefore(before));
         if (isUntouched && before.shown().isPresent()) {
             show(before.shown().get());

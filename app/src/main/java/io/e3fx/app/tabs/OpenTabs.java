@@ -19,12 +19,11 @@ public record OpenTabs(List<String> paths, Optional<String> shown) {
     public static final int LONGEST_PATH = 1_000;
 
     public OpenTabs {
-        paths =
-                paths.stream()
-                        .filter(path -> path.startsWith("/") && path.length() <= LONGEST_PATH)
-                        .distinct()
-                        .limit(MOST_TABS)
-                        .toList();
+        paths = paths.stream()
+                .filter(path -> path.startsWith("/") && path.length() <= LONGEST_PATH)
+                .distinct()
+                .limit(MOST_TABS)
+                .toList();
         shown = shown.filter(paths::contains);
     }
 

@@ -31,10 +31,9 @@ public final class RestoredDrafts implements Drafts.Listener {
         page.host()
                 .warn(
                         switch (trouble) {
-                            case Drafts.Trouble.NotWritten(String problem) ->
-                                    page.text("drafts.notKept", problem);
+                            case Drafts.Trouble.NotWritten(String problem) -> page.text("drafts.notKept", problem);
                             case Drafts.Trouble.NoRoom(List<String> keys) ->
-                                    page.text("drafts.noRoom", keys.size(), keys.getFirst());
+                                page.text("drafts.noRoom", keys.size(), keys.getFirst());
                         });
     }
 
@@ -45,6 +44,7 @@ public final class RestoredDrafts implements Drafts.Listener {
 
     @Override
     public void damaged(int count) {
-        page.host().warn(page.text("drafts.damaged", count, page.context().drafts().home()));
+        page.host()
+                .warn(page.text("drafts.damaged", count, page.context().drafts().home()));
     }
 }

@@ -28,8 +28,7 @@ public final class RestoredTabs {
      *
      * @param first what is shown when a cluster is opened for the first time
      */
-    public RestoredTabs(
-            KeyTabsViewModel tabs, KeyAccess access, Background background, String first) {
+    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, String first) {
         this.first = first;
         this.tabs = tabs;
         this.access = access;
@@ -38,16 +37,13 @@ public final class RestoredTabs {
 
     /** Opens these, then tells what is open as it changes. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
-        background.run(
-                () -> gone(before),
-                gone -> {
-                    if (isOver) {
-                        return;
-                    }
-                    tabs.openAgain(before.without(gone), first);
-                    remembering =
-                            tabs.tabsProperty().subscribe(now -> remember.accept(now.staying()));
-                });
+        background.run(() -> gone(before), gone -> {
+            if (isOver) {
+                return;
+            }
+            tabs.openAgain(before.without(gone), first);
+            remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.staying()));
+        });
     }
 
     /** What is open from now on is not remembered any more. */

@@ -19,11 +19,9 @@ import javafx.scene.input.KeyEvent;
 /** What can be done with the tabs of keys. Confined to the FX thread. */
 public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
 
-    private static final KeyCombination NEXT =
-            new KeyCodeCombination(KeyCode.TAB, KeyCombination.CONTROL_DOWN);
+    private static final KeyCombination NEXT = new KeyCodeCombination(KeyCode.TAB, KeyCombination.CONTROL_DOWN);
     private static final KeyCombination PREVIOUS =
-            new KeyCodeCombination(
-                    KeyCode.TAB, KeyCombination.CONTROL_DOWN, KeyCombination.SHIFT_DOWN);
+            new KeyCodeCombination(KeyCode.TAB, KeyCombination.CONTROL_DOWN, KeyCombination.SHIFT_DOWN);
 
     private final ShownCluster cluster;
     private final KeyTabsViewModel tabs;
@@ -81,7 +79,8 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     @Override
     public void close(Predicate<String> isClosed) {
         Set<String> keys = cluster.editor().draftKeys();
-        List<String> kept = tabs.paths().stream().filter(isClosed).filter(keys::contains).toList();
+        List<String> kept =
+                tabs.paths().stream().filter(isClosed).filter(keys::contains).toList();
         tabs.close(isClosed);
         if (!kept.isEmpty() && !isDraftTold) {
             isDraftTold = true;

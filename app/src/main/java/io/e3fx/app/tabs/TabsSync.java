@@ -29,10 +29,8 @@ public final class TabsSync {
         subscriptions.add(keys.selectedProperty().subscribe(path -> path.ifPresent(tabs::show)));
         subscriptions.add(tabs.tabsProperty().subscribe(this::show));
         subscriptions.add(editor.draftKeysProperty().subscribe(all -> all.forEach(tabs::pin)));
-        subscriptions.add(
-                editor.stateProperty()
-                        .subscribe(state ->
-                                state.typed().flatMap(_ -> state.path()).ifPresent(tabs::pin)));
+        subscriptions.add(editor.stateProperty()
+                .subscribe(state -> state.typed().flatMap(_ -> state.path()).ifPresent(tabs::pin)));
         return subscriptions::close;
     }
 

@@ -71,39 +71,36 @@ public final class CurlLine {
     private static final Pattern CURL =
             Pattern.compile("(?i)(?:[^'\"|;&\\n]*?\\s)?(?:\\S*[/\\\\])?curl(?:\\.exe)?(?=\\s|$)");
 
-    private static final Pattern LONE_PERCENT =
-            Pattern.compile("[^&?/]*%(?![0-9A-Fa-f]{2})[^&?/]*");
+    private static final Pattern LONE_PERCENT = Pattern.compile("[^&?/]*%(?![0-9A-Fa-f]{2})[^&?/]*");
 
     private static final String NO_VALUE_SHORT = "LsSvifgkN#Gl0I";
-    private static final Set<String> FLAGS =
-            Set.of(
-                    "--location",
-                    "--silent",
-                    "--show-error",
-                    "--verbose",
-                    "--include",
-                    "--fail",
-                    "--globoff",
-                    "--no-buffer",
-                    "--compressed",
-                    "--http1.1",
-                    "--progress-bar");
+    private static final Set<String> FLAGS = Set.of(
+            "--location",
+            "--silent",
+            "--show-error",
+            "--verbose",
+            "--include",
+            "--fail",
+            "--globoff",
+            "--no-buffer",
+            "--compressed",
+            "--http1.1",
+            "--progress-bar");
     private static final Set<String> TLS_FILES =
             Set.of("--cacert", "--capath", "--cert", "-E", "--key", "--cert-type", "--key-type");
-    private static final Set<String> OUTPUT =
-            Set.of(
-                    "-o",
-                    "--output",
-                    "-w",
-                    "--write-out",
-                    "-m",
-                    "--max-time",
-                    "--connect-timeout",
-                    "--retry",
-                    "-A",
-                    "--user-agent",
-                    "-e",
-                    "--referer");
+    private static final Set<String> OUTPUT = Set.of(
+            "-o",
+            "--output",
+            "-w",
+            "--write-out",
+            "-m",
+            "--max-time",
+            "--connect-timeout",
+            "--retry",
+            "-A",
+            "--user-agent",
+            "-e",
+            "--referer");
 
     private final List<String> words;
     private final Set<Note> notes = EnumSet.noneOf(Note.class);
@@ -270,9 +267,7 @@ public final class CurlLine {
             notes.add(Note.USER);
             authority = authority.substring(authority.lastIndexOf('@') + 1);
         }
-        if (!target.matches("/v[23]/.*")
-                && !target.equals("/version")
-                && !target.equals("/health")) {
+        if (!target.matches("/v[23]/.*") && !target.equals("/version") && !target.equals("/health")) {
             throw wrong(Reason.NOT_ETCD, target);
         }
         String body = String.join("&", data);
@@ -283,18 +278,11 @@ public final class CurlLine {
         boolean hasBody = !data.isEmpty() && !goesIntoUrl;
         String usual = isHead ? "HEAD" : hasBody ? "POST" : "GET";
         try {
-            RawRequest request =
-                    RawRequest.parse(
-                            method.orElse(usual),
-                            target,
-                            hasBody && !isJson ? Optional.of(body) : Optional.empty());
+            RawRequest request = RawRequest.parse(
+                    method.orElse(usual), target, hasBody && !isJson ? Optional.of(body) : Optional.empty());
             if (hasBody && isJson) {
-                request =
-                        new RawRequest(
-                                request.method(),
-                                request.path(),
-                                request.query(),
-                                Optional.of(new RawRequest.Body.Json(body)));
+                request = new RawRequest(
+                        request.method(), request.path(), request.query(), Optional.of(new RawRequest.Body.Json(body)));
             }
             return new Result.Parsed(request, authority, Set.copyOf(notes));
         } catch (IllegalArgumentException e) {
@@ -303,9 +291,7 @@ public final class CurlLine {
                 throw wrong(Reason.METHOD, given);
             }
             Matcher percent = LONE_PERCENT.matcher(target + "&" + body);
-            throw percent.find()
-                    ? wrong(Reason.PERCENT, percent.group())
-                    : wrong(Reason.NOT_TEXT, target);
+            throw percent.find() ? wrong(Reason.PERCENT, percent.group()) : wrong(Reason.NOT_TEXT, target);
         }
     }
 

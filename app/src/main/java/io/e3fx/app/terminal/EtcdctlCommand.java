@@ -39,8 +39,7 @@ public final class EtcdctlCommand {
         String rest = request.path().substring(KEYS.length());
         String key = rest.isEmpty() ? "/" : rest;
         Map<String, String> form =
-                request.body().isPresent()
-                                && request.body().get() instanceof RawRequest.Body.Form fields
+                request.body().isPresent() && request.body().get() instanceof RawRequest.Body.Form fields
                         ? fields.parameters()
                         : Map.of();
         return switch (request.method()) {
@@ -80,8 +79,7 @@ public final class EtcdctlCommand {
         for (String verb : CHANGES) {
             List<String> roles = change.texts(verb);
             if (!roles.isEmpty()) {
-                return Optional.of(
-                        with(words("user", verb, "--roles", String.join(",", roles)), name));
+                return Optional.of(with(words("user", verb, "--roles", String.join(",", roles)), name));
             }
         }
         // AuthCodec of the client has a list there only for a user that there is.
@@ -99,15 +97,9 @@ public final class EtcdctlCommand {
             paths.addAll(write);
             if (paths.size() == 1) {
                 String access = read.equals(write) ? "--readwrite" : "--read";
-                return Optional.of(
-                        with(
-                                words(
-                                        "role",
-                                        verb,
-                                        "--path",
-                                        paths.iterator().next(),
-                                        read.isEmpty() ? "--write" : access),
-                                name));
+                return Optional.of(with(
+                        words("role", verb, "--path", paths.iterator().next(), read.isEmpty() ? "--write" : access),
+                        name));
             }
             if (!paths.isEmpty()) {
                 return Optional.empty();
@@ -129,8 +121,7 @@ public final class EtcdctlCommand {
             addIf(words, isRecursive, "--recursive");
             String waitIndex = query.getOrDefault("waitIndex", "");
             if (waitIndex.matches("[1-9][0-9]{0,17}")) {
-                words.addAll(
-                        List.of("--after-index", Long.toString(Long.parseLong(waitIndex) - 1)));
+                words.addAll(List.of("--after-index", Long.toString(Long.parseLong(waitIndex) - 1)));
             }
         } else {
             boolean isListing = isRecursive || isSorted || key.equals("/");
@@ -142,8 +133,7 @@ public final class EtcdctlCommand {
         return with(words, key);
     }
 
-    private static Optional<List<String>> put(
-            Map<String, String> query, Map<String, String> form, String key) {
+    private static Optional<List<String>> put(Map<String, String> query, Map<String, String> form, String key) {
         List<String> words = new ArrayList<>();
         String prevExist = query.getOrDefault(PREV_EXIST, "");
         if (form.containsKey("refresh")) {

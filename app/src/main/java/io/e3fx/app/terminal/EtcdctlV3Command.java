@@ -40,18 +40,14 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 case "/v3/kv/txn" -> transaction(question);
                 case "/v3/watch" -> watch(question.object("create_request"));
                 case "/v3/cluster/member/list" -> plain("member", "list");
-                case "/v3/kv/compaction" ->
-                        plain("compaction", Long.toString(question.number("revision")));
+                case "/v3/kv/compaction" -> plain("compaction", Long.toString(question.number("revision")));
                 case "/v3/maintenance/status" -> plain("endpoint", "status");
                 case "/v3/maintenance/defragment" -> plain("defrag");
                 case "/v3/maintenance/snapshot" -> plain("snapshot", "save", "snapshot.db");
-                case "/v3/maintenance/transfer-leadership" ->
-                        plain("move-leader", hex(question.number("targetID")));
-                case "/v3/lease/grant" ->
-                        plain("lease", "grant", Long.toString(question.number("TTL")));
+                case "/v3/maintenance/transfer-leadership" -> plain("move-leader", hex(question.number("targetID")));
+                case "/v3/lease/grant" -> plain("lease", "grant", Long.toString(question.number("TTL")));
                 case "/v3/lease/revoke" -> plain("lease", "revoke", hex(question.number("ID")));
-                case "/v3/lease/timetolive" ->
-                        plain("lease", "timetolive", hex(question.number("ID")));
+                case "/v3/lease/timetolive" -> plain("lease", "timetolive", hex(question.number("ID")));
                 default -> accounts(request.path(), question);
             };
         } catch (IOException | IllegalArgumentException _) {
@@ -80,24 +76,21 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
             case "/v3/auth/role/grant" -> {
                 JsonObject permission = question.object("perm");
                 String type = permission.text("permType");
-                yield permission(
-                        permission, "grant-permission", name, type.isEmpty() ? "READ" : type);
+                yield permission(permission, "grant-permission", name, type.isEmpty() ? "READ" : type);
             }
             case "/v3/auth/role/revoke" -> permission(question, "revoke-permission", role);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<EtcdctlV3Command> permission(
-            JsonObject range, String verb, String... words) {
+    private static Optional<EtcdctlV3Command> permission(JsonObject range, String verb, String... words) {
         List<String> options = new ArrayList<>();
         List<byte[]> keys = range(options, range);
-        Operation change =
-                new Operation(
-                        "role " + verb,
-                        options,
-                        Stream.concat(Arrays.stream(words).map(JsonObject::utf8), keys.stream())
-                                .toList());
+        Operation change = new Operation(
+                "role " + verb,
+                options,
+                Stream.concat(Arrays.stream(words).map(JsonObject::utf8), keys.stream())
+                        .toList());
         return Optional.of(change)
                 .filter(Operation::isText)
                 .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
@@ -165,10 +158,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         addIf(options, put.is("ignore_lease"), "--ignore-lease");
         addIf(options, put.is("ignore_value"), "--ignore-value");
         byte[] key = put.bytes("key");
-        return new Operation(
-                "put",
-                options,
-                put.is("ignore_value") ? List.of(key) : List.of(key, put.bytes("value")));
+        return new Operation("put", options, put.is("ignore_value") ? List.of(key) : List.of(key, put.bytes("value")));
     }
 
     private static Operation delete(JsonObject range) {
@@ -223,21 +213,17 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 compared.stream().flatMap(one -> comparison(one).stream()).toList();
         return comparisons.size() < compared.size()
                 ? Optional.empty()
-                : Optional.of(
-                        transaction(
-                                comparisons,
-                                operations(transaction, "success"),
-                                operations(transaction, "failure")));
+                : Optional.of(transaction(
+                        comparisons, operations(transaction, "success"), operations(transaction, "failure")));
     }
 
     private static List<Operation> operations(JsonObject transaction, String name) {
         return transaction.objects(name).stream()
-                .map(one ->
-                        one.fields().containsKey("request_put")
-                                ? put(one.object("request_put"))
-                                : one.fields().containsKey("request_delete_range")
-                                        ? delete(one.object("request_delete_range"))
-                                        : get(one.object("request_range")))
+                .map(one -> one.fields().containsKey("request_put")
+                        ? put(one.object("request_put"))
+                        : one.fields().containsKey("request_delete_range")
+                                ? delete(one.object("request_delete_range"))
+                                : get(one.object("request_range")))
                 .toList();
     }
 
@@ -258,31 +244,28 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
 
     /** A comparison in etcdctl's words; absent when it has none for it. */
     private static Optional<String> comparison(JsonObject compare) {
-        String operator =
-                switch (compare.text("result")) {
-                    case "GREATER" -> ">";
-                    case "LESS" -> "<";
-                    case "NOT_EQUAL" -> "!=";
-                    default -> "=";
-                };
-        Optional<String> field =
-                switch (compare.text("target")) {
-                    case "CREATE" -> Optional.of("create_revision");
-                    case "MOD" -> Optional.of("mod_revision");
-                    case "VALUE" -> Optional.of("value");
-                    case "LEASE" -> Optional.empty();
-                    default -> Optional.of("version");
-                };
+        String operator = switch (compare.text("result")) {
+            case "GREATER" -> ">";
+            case "LESS" -> "<";
+            case "NOT_EQUAL" -> "!=";
+            default -> "=";
+        };
+        Optional<String> field = switch (compare.text("target")) {
+            case "CREATE" -> Optional.of("create_revision");
+            case "MOD" -> Optional.of("mod_revision");
+            case "VALUE" -> Optional.of("value");
+            case "LEASE" -> Optional.empty();
+            default -> Optional.of("version");
+        };
         return field.filter(_ -> compare.bytes("range_end").length == 0)
-                .map(name ->
-                        "%s(%s) %s %s"
-                                .formatted(
-                                        name.replace("_revision", ""),
-                                        quoted(compare.bytes("key")),
-                                        operator,
-                                        name.equals("value")
-                                                ? quoted(compare.bytes(name))
-                                                : "\"" + compare.number(name) + "\""));
+                .map(name -> "%s(%s) %s %s"
+                        .formatted(
+                                name.replace("_revision", ""),
+                                quoted(compare.bytes("key")),
+                                operator,
+                                name.equals("value")
+                                        ? quoted(compare.bytes(name))
+                                        : "\"" + compare.number(name) + "\""));
     }
 
     /** As a text of Go, in one line. */

@@ -51,12 +51,11 @@ public final class KeyRequests {
         return switch (api) {
             case V2 -> Optional.of(save(node, value));
             case V3 ->
-                    KeyCalls.of(
-                            new Write.Swap(
-                                    node.key(),
-                                    value,
-                                    new Ttl.Unchanged(Optional.empty()),
-                                    Condition.prevIndex(node.modifiedIndex())));
+                KeyCalls.of(new Write.Swap(
+                        node.key(),
+                        value,
+                        new Ttl.Unchanged(Optional.empty()),
+                        Condition.prevIndex(node.modifiedIndex())));
         };
     }
 
@@ -94,8 +93,7 @@ public final class KeyRequests {
      */
     public static RawRequest save(KeyNode node, String value) {
         Ttl ttl = node.sameTtl();
-        return of(
-                new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modifiedIndex())));
+        return of(new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modifiedIndex())));
     }
 
     /** Changes a key. */
@@ -106,7 +104,7 @@ public final class KeyRequests {
             case Write.Update w -> put(w.key(), w.value(), w.ttl()).query(PREV_EXIST, TRUE);
             case Write.Swap w -> conditional(put(w.key(), w.value(), w.ttl()), w.condition());
             case Write.CreateInOrder w ->
-                    withTtl(RawRequest.ofKey("POST", w.key()).form(VALUE, w.value()), w.ttl());
+                withTtl(RawRequest.ofKey("POST", w.key()).form(VALUE, w.value()), w.ttl());
             case Write.Refresh w -> refresh(w);
             case Write.CreateDirectory w -> directory(w.key(), w.ttl()).query(PREV_EXIST, FALSE);
             case Write.SetDirectory w -> directory(w.key(), w.ttl());
@@ -131,23 +129,17 @@ public final class KeyRequests {
     }
 
     private static RawRequest refresh(Write.Refresh refresh) {
-        RawRequest request =
-                withTtl(
-                        RawRequest.ofKey("PUT", refresh.key())
-                                .query(PREV_EXIST, TRUE)
-                                .form("refresh", TRUE),
-                        refresh.ttl());
+        RawRequest request = withTtl(
+                RawRequest.ofKey("PUT", refresh.key()).query(PREV_EXIST, TRUE).form("refresh", TRUE), refresh.ttl());
         return refresh.condition().isPresent()
                 ? conditional(request, refresh.condition().get())
                 : request;
     }
 
     private static RawRequest conditional(RawRequest request, Condition condition) {
-        RawRequest first =
-                condition.prevIndex().isPresent()
-                        ? request.query(
-                                "prevIndex", Long.toString(condition.prevIndex().getAsLong()))
-                        : request;
+        RawRequest first = condition.prevIndex().isPresent()
+                ? request.query("prevIndex", Long.toString(condition.prevIndex().getAsLong()))
+                : request;
         return condition.prevValue().isPresent()
                 ? first.query("prevValue", condition.prevValue().get())
                 : first;

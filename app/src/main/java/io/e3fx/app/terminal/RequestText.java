@@ -70,20 +70,13 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
             case "HEAD" -> words.add("-I");
             default -> words.add("-X" + request.method());
         }
-        request.body()
-                .ifPresent(body -> {
-                    switch (body) {
-                        case RawRequest.Body.Form form ->
-                                fields(form).forEach(field -> addData(words, field));
-                        case RawRequest.Body.Json json ->
-                                words.addAll(
-                                        List.of(
-                                                "-H",
-                                                "Content-Type: application/json",
-                                                "-d",
-                                                json.text()));
-                    }
-                });
+        request.body().ifPresent(body -> {
+            switch (body) {
+                case RawRequest.Body.Form form -> fields(form).forEach(field -> addData(words, field));
+                case RawRequest.Body.Json json ->
+                    words.addAll(List.of("-H", "Content-Type: application/json", "-d", json.text()));
+            }
+        });
         List<String> files = new ArrayList<>(tlsFiles("--cacert", "--cert", "--key"));
         if (tls.isPresent() && tls.get().check() == TlsFiles.Check.OFF) {
             files.add("-k");
@@ -116,10 +109,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         List<String> items = new ArrayList<>();
         if (request.body().isPresent()) {
             switch (request.body().get()) {
-                case RawRequest.Body.Form form when isPlainForHttpie(form) -> {
+                case RawRequest.Body.Form form
+                when isPlainForHttpie(form) -> {
                     words.add("--form");
-                    fields(form)
-                            .forEach(field -> items.add(field.getKey() + "=" + field.getValue()));
+                    fields(form).forEach(field -> items.add(field.getKey() + "=" + field.getValue()));
                 }
                 case RawRequest.Body.Form _ -> {
                     words.addAll(List.of("--raw", request.bodyText().orElse("")));
@@ -149,8 +142,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
             user.ifPresent(name -> words.addAll(List.of("--user", name)));
             words.addAll(tlsFiles("--cacert", "--cert", "--key"));
             return EtcdctlV3Command.of(request)
-                    .map(command ->
-                            steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
+                    .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
         }
         return EtcdctlCommand.of(request)
                 .filter(command -> command.stream().noneMatch(word -> word.indexOf(NUL) >= 0))
@@ -211,14 +203,14 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     private static boolean isPlainForHttpie(RawRequest.Body.Form form) {
         return form.parameters().entrySet().stream()
                 .allMatch(field ->
-                        field.getKey().matches("[A-Za-z]+")
-                                && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
+                        field.getKey().matches("[A-Za-z]+") && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
     }
 
     /** The value first, as people type it. */
     private static List<Map.Entry<String, String>> fields(RawRequest.Body.Form form) {
         return Stream.concat(
-                        form.parameters().entrySet().stream().filter(f -> f.getKey().equals(VALUE)),
+                        form.parameters().entrySet().stream()
+                                .filter(f -> f.getKey().equals(VALUE)),
                         form.parameters().entrySet().stream()
                                 .filter(f -> !f.getKey().equals(VALUE)))
                 .toList();

@@ -29,13 +29,12 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
     String gateway(String line, String post, String url, String header) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
         StringBuilder steps = new StringBuilder();
-        user.ifPresent(name ->
-                steps.append("TOKEN=$({ ")
-                        .append(askPassword(name))
-                        .append("; } | sed ")
-                        .append(Quoting.sh(credentials(name)))
-                        .append(" | %s %s/auth/authenticate".formatted(post, url))
-                        .append(" | sed 's/.*\"token\":\"\\([^\"]*\\).*/\\1/'); "));
+        user.ifPresent(name -> steps.append("TOKEN=$({ ")
+                .append(askPassword(name))
+                .append("; } | sed ")
+                .append(Quoting.sh(credentials(name)))
+                .append(" | %s %s/auth/authenticate".formatted(post, url))
+                .append(" | sed 's/.*\"token\":\"\\([^\"]*\\).*/\\1/'); "));
         Matcher lease = NEW_LEASE.matcher(line);
         if (!lease.find()) {
             return steps + line + asUser;
@@ -59,15 +58,11 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         Matcher lease = NEW_LEASE.matcher(request.bodyText().orElse(""));
         boolean isGranted = lease.find();
         if (isGranted) {
-            line =
-                    "LEASE=$(%s lease grant %s | cut -d' ' -f2); "
-                                    .formatted(program, lease.group(1))
-                            + line;
+            line = "LEASE=$(%s lease grant %s | cut -d' ' -f2); ".formatted(program, lease.group(1)) + line;
         }
         boolean isAsked = user.isPresent() && (isGranted || !command.input().isEmpty());
         return isAsked
-                ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)"
-                        .formatted(askPassword(user.get()), line)
+                ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(askPassword(user.get()), line)
                 : line;
     }
 

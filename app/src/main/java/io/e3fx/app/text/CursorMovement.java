@@ -104,8 +104,6 @@ final class CursorMovement {
         if (Character.isWhitespace(c)) {
             return Kind.BLANK;
         }
-        return Character.isLetterOrDigit(c) || c == '_' || Character.isSurrogate(c)
-                ? Kind.WORD
-                : Kind.SIGN;
+        return Character.isLetterOrDigit(c) || c == '_' || Character.isSurrogate(c) ? Kind.WORD : Kind.SIGN;
     }
 }

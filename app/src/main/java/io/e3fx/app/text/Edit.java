@@ -18,14 +18,11 @@ public record Edit(int at, String removed, String inserted) {
         }
         int tail = 0;
         while (tail < most - head
-                && before.charAt(before.length() - 1 - tail)
-                        == after.charAt(after.length() - 1 - tail)) {
+                && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
             tail++;
         }
         return new Edit(
-                head,
-                before.substring(head, before.length() - tail),
-                after.substring(head, after.length() - tail));
+                head, before.substring(head, before.length() - tail), after.substring(head, after.length() - tail));
     }
 
     /** What undoes it. */

@@ -32,10 +32,7 @@ final class InputMethods implements InputMethodRequests {
         for (InputMethodTextRun run : change.getComposed()) {
             composed.append(run.getText());
         }
-        buffer.replace(
-                start,
-                composedLength > 0 ? now.caret() : now.to(),
-                change.getCommitted() + composed);
+        buffer.replace(start, composedLength > 0 ? now.caret() : now.to(), change.getCommitted() + composed);
         composedLength = composed.length();
     }
 

@@ -32,13 +32,7 @@ record RowLook(String number, int place, int column, List<Run> runs) {
      * @param firstColumn the first column that is on the screen
      * @param columnCount how many are
      */
-    static RowLook of(
-            Rows rows,
-            int row,
-            Spans spans,
-            List<String> styleClasses,
-            int firstColumn,
-            int columnCount) {
+    static RowLook of(Rows rows, int row, Spans spans, List<String> styleClasses, int firstColumn, int columnCount) {
         String text = rows.text();
         int place = rows.start(row);
         int end = rows.end(row);
@@ -54,8 +48,7 @@ record RowLook(String number, int place, int column, List<Run> runs) {
         return new RowLook(number, place, column, runs(text, place, end, spans, styleClasses));
     }
 
-    private static List<Run> runs(
-            String text, int from, int to, Spans spans, List<String> styleClasses) {
+    private static List<Run> runs(String text, int from, int to, Spans spans, List<String> styleClasses) {
         List<Run> runs = new ArrayList<>();
         int at = from;
         for (int number = spans.firstBehind(from); number < spans.count(); number++) {
@@ -92,8 +85,7 @@ record RowLook(String number, int place, int column, List<Run> runs) {
     }
 
     /** Signs that stand for characters look different from these signs themselves. */
-    private static void addSigned(
-            List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
+    private static void addSigned(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
         int start = from;
         for (int at = from; at < to; at++) {
             if (VisibleCharacters.isSign(text.charAt(at))) {
@@ -110,14 +102,12 @@ record RowLook(String number, int place, int column, List<Run> runs) {
         add(runs, text, start, to, styleClass);
     }
 
-    private static void add(
-            List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
+    private static void add(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
         if (from == to) {
             return;
         }
         String shown = VisibleCharacters.shown(text, from, to);
-        if (!runs.isEmpty()
-                && (shown.isBlank() || runs.getLast().styleClass().equals(styleClass))) {
+        if (!runs.isEmpty() && (shown.isBlank() || runs.getLast().styleClass().equals(styleClass))) {
             Run last = runs.removeLast();
             runs.add(new Run(last.text() + shown, last.styleClass()));
         } else {

@@ -9,16 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** The view of a text for those who listen to it. */
 final class TextAccess {
 
-    private static final Set<AccessibleAttribute> ANSWERED =
-            Set.of(
-                    AccessibleAttribute.TEXT,
-                    AccessibleAttribute.EDITABLE,
-                    AccessibleAttribute.SELECTION_START,
-                    AccessibleAttribute.SELECTION_END,
-                    AccessibleAttribute.CARET_OFFSET,
-                    AccessibleAttribute.LINE_FOR_OFFSET,
-                    AccessibleAttribute.LINE_START,
-                    AccessibleAttribute.LINE_END);
+    private static final Set<AccessibleAttribute> ANSWERED = Set.of(
+            AccessibleAttribute.TEXT,
+            AccessibleAttribute.EDITABLE,
+            AccessibleAttribute.SELECTION_START,
+            AccessibleAttribute.SELECTION_END,
+            AccessibleAttribute.CARET_OFFSET,
+            AccessibleAttribute.LINE_FOR_OFFSET,
+            AccessibleAttribute.LINE_START,
+            AccessibleAttribute.LINE_END);
 
     private final TextView view;
     private final TextBuffer buffer;
@@ -34,7 +33,8 @@ final class TextAccess {
         return ANSWERED.contains(attribute);
     }
 
-    @Nullable Object query(AccessibleAttribute attribute, Object... parameters) {
+    @Nullable
+    Object query(AccessibleAttribute attribute, Object... parameters) {
         TextBuffer.State state = buffer.stateProperty().get();
         int number = parameters.length > 0 && parameters[0] instanceof Integer given ? given : 0;
         Rows rows = view.currentRows();
@@ -45,7 +45,8 @@ final class TextAccess {
             case SELECTION_START -> state.from();
             case SELECTION_END -> state.to();
             case CARET_OFFSET -> state.caret();
-            case LINE_FOR_OFFSET -> rows.rowAt(Math.clamp(number, 0, state.text().length()));
+            case LINE_FOR_OFFSET ->
+                rows.rowAt(Math.clamp(number, 0, state.text().length()));
             case LINE_START -> rows.start(row);
             case LINE_END -> rows.end(row);
             default -> null;

@@ -25,8 +25,7 @@ public final class TextBuffer {
         /** Refuses places that are not in the text. */
         public State {
             if (Math.min(anchor, caret) < 0 || Math.max(anchor, caret) > text.length()) {
-                throw new IllegalArgumentException(
-                        "%d, %d of %d".formatted(anchor, caret, text.length()));
+                throw new IllegalArgumentException("%d, %d of %d".formatted(anchor, caret, text.length()));
             }
         }
 
@@ -46,8 +45,7 @@ public final class TextBuffer {
         }
     }
 
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State("", 0, 0));
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State("", 0, 0));
     private final List<Consumer<Edit>> listeners = new ArrayList<>();
     private final UndoHistory history = new UndoHistory();
 
@@ -89,11 +87,7 @@ public final class TextBuffer {
     public void change(String text) {
         Edit edit = Edit.between(text(), text);
         if (edit.size() > 0) {
-            replace(
-                    edit.at(),
-                    edit.at() + edit.removed().length(),
-                    edit.inserted(),
-                    UndoHistory.Kind.OTHER);
+            replace(edit.at(), edit.at() + edit.removed().length(), edit.inserted(), UndoHistory.Kind.OTHER);
         }
     }
 

@@ -29,8 +29,7 @@ final class TextKeys {
     private void pressed(KeyEvent press) {
         int keptGoal = goal;
         goal = -1;
-        boolean isTaken =
-                moves(press, keptGoal) || commands(press) || (view.isEditable() && edits(press));
+        boolean isTaken = moves(press, keptGoal) || commands(press) || (view.isEditable() && edits(press));
         if (isTaken) {
             press.consume();
         }
@@ -65,9 +64,7 @@ final class TextKeys {
             return move(press, place -> CursorMovement.previousWord(buffer.text(), place));
         }
         boolean leaves = now.from() < now.to() && !press.isShiftDown();
-        return move(
-                press,
-                place -> leaves ? now.from() : CursorMovement.previous(buffer.text(), place));
+        return move(press, place -> leaves ? now.from() : CursorMovement.previous(buffer.text(), place));
     }
 
     private boolean right(KeyEvent press, boolean byWord, boolean toRowEnd) {
@@ -120,9 +117,7 @@ final class TextKeys {
     /** A place at the end of a row whose line goes on would be the beginning of the next row. */
     private static int place(Rows rows, int row, int column) {
         int place = Columns.place(rows.text(), rows.start(row), rows.end(row), column);
-        return rows.goesOn(row) && place == rows.end(row)
-                ? CursorMovement.previous(rows.text(), place)
-                : place;
+        return rows.goesOn(row) && place == rows.end(row) ? CursorMovement.previous(rows.text(), place) : place;
     }
 
     private boolean move(KeyEvent press, IntUnaryOperator step) {
@@ -168,18 +163,12 @@ final class TextKeys {
         boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
         switch (press.getCode()) {
             case BACK_SPACE ->
-                    buffer.delete(
-                            byWord
-                                    ? CursorMovement.previousWord(text, place)
-                                    : CursorMovement.previous(text, place));
+                buffer.delete(byWord ? CursorMovement.previousWord(text, place) : CursorMovement.previous(text, place));
             case DELETE -> {
                 if (press.isShiftDown()) {
                     cut();
                 } else {
-                    buffer.delete(
-                            byWord
-                                    ? CursorMovement.nextWord(text, place)
-                                    : CursorMovement.next(text, place));
+                    buffer.delete(byWord ? CursorMovement.nextWord(text, place) : CursorMovement.next(text, place));
                 }
             }
             case ENTER -> {
@@ -260,8 +249,7 @@ final class TextKeys {
         Clipboard clipboard = Clipboard.getSystemClipboard();
         if (clipboard.hasString()) {
             TextBuffer.State now = buffer.stateProperty().get();
-            String pasted =
-                    clipboard.getString().replace("\r\n", "\n").replace("\n", buffer.lineEnd());
+            String pasted = clipboard.getString().replace("\r\n", "\n").replace("\n", buffer.lineEnd());
             buffer.replace(now.from(), now.to(), pasted);
         }
     }
@@ -269,8 +257,7 @@ final class TextKeys {
     private void typed(KeyEvent typed) {
         String characters = typed.getCharacter();
         boolean isCommand = typed.isControlDown() || typed.isAltDown() || typed.isMetaDown();
-        boolean isThirdLevel =
-                typed.isAltDown() && !typed.isMetaDown() && (typed.isControlDown() || IS_MAC);
+        boolean isThirdLevel = typed.isAltDown() && !typed.isMetaDown() && (typed.isControlDown() || IS_MAC);
         if (!view.isEditable() || (isCommand && !isThirdLevel) || characters.isEmpty()) {
             return;
         }

@@ -33,9 +33,7 @@ final class TextMouse {
                 buffer.select(place, place);
             }
         } else if (press.getClickCount() == 2) {
-            buffer.select(
-                    CursorMovement.wordStart(buffer.text(), place),
-                    CursorMovement.wordEnd(buffer.text(), place));
+            buffer.select(CursorMovement.wordStart(buffer.text(), place), CursorMovement.wordEnd(buffer.text(), place));
         } else if (press.getClickCount() > 2) {
             chooseLine(place);
         } else {

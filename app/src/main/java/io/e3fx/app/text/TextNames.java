@@ -8,13 +8,7 @@ import java.util.function.UnaryOperator;
  * @param name what the text is, for those who can't see it
  */
 public record TextNames(
-        String name,
-        String cut,
-        String copy,
-        String paste,
-        String selectAll,
-        String undo,
-        String redo) {
+        String name, String cut, String copy, String paste, String selectAll, String undo, String redo) {
 
     /**
      * The product's texts.

@@ -29,12 +29,7 @@ final class TextPage extends Pane {
      * @param textWidth how much room there is for it
      */
     record Sight(
-            Rows rows,
-            Scroll scroll,
-            FontMetrics metrics,
-            double gutterWidth,
-            double scrolled,
-            double textWidth) {}
+            Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrolled, double textWidth) {}
 
     /** Where the text begins. */
     static double textX(double gutterWidth) {
@@ -129,8 +124,7 @@ final class TextPage extends Pane {
         int work = 0;
         for (int row = sight.scroll().firstRow(); row <= sight.scroll().lastRow(); row++) {
             RowView view = row(row);
-            RowLook look =
-                    RowLook.of(sight.rows(), row, colours, styleClasses, firstColumn, columnCount);
+            RowLook look = RowLook.of(sight.rows(), row, colours, styleClasses, firstColumn, columnCount);
             view.setVisible(true);
             view.resizeRelocate(0, sight.scroll().y(row), getWidth(), metrics.rowHeight());
             int more = view.work(look);
@@ -161,8 +155,7 @@ final class TextPage extends Pane {
         for (int number = found.firstBehind(sight.rows().start(row));
                 number < found.count() && found.from(number) < end;
                 number++) {
-            view.find(
-                    found.from(number), found.to(number), number == currentFound, sight.metrics());
+            view.find(found.from(number), found.to(number), number == currentFound, sight.metrics());
         }
     }
 

@@ -170,16 +170,14 @@ public final class TextView extends Region implements UndoableText {
     }
 
     @Override
-    public @Nullable Object queryAccessibleAttribute(
-            javafx.scene.AccessibleAttribute attribute, Object... parameters) {
+    public @Nullable Object queryAccessibleAttribute(javafx.scene.AccessibleAttribute attribute, Object... parameters) {
         return access.answers(attribute)
                 ? access.query(attribute, parameters)
                 : super.queryAccessibleAttribute(attribute, parameters);
     }
 
     @Override
-    public void executeAccessibleAction(
-            javafx.scene.AccessibleAction action, Object... parameters) {
+    public void executeAccessibleAction(javafx.scene.AccessibleAction action, Object... parameters) {
         if (!access.run(action, parameters)) {
             super.executeAccessibleAction(action, parameters);
         }
@@ -207,12 +205,11 @@ public final class TextView extends Region implements UndoableText {
             boolean isSameText = rows.text().equals(buffer.text());
             rows = Rows.of(buffer.text(), columns);
             if (isSameText) {
-                scroll =
-                        new Scroll(
-                                rows.rowAt(place) * metrics.rowHeight() + within,
-                                scroll.height(),
-                                metrics.rowHeight(),
-                                rows.count());
+                scroll = new Scroll(
+                        rows.rowAt(place) * metrics.rowHeight() + within,
+                        scroll.height(),
+                        metrics.rowHeight(),
+                        rows.count());
             }
         }
         double textWidth = getWidth() - textX() - barWidth;
@@ -232,8 +229,7 @@ public final class TextView extends Region implements UndoableText {
     }
 
     private TextPage.Sight sight(double textWidth) {
-        return new TextPage.Sight(
-                rows, scroll, metrics, gutterWidth(), horizontal.getValue(), textWidth);
+        return new TextPage.Sight(rows, scroll, metrics, gutterWidth(), horizontal.getValue(), textWidth);
     }
 
     private TextPage.Focus focus() {
@@ -246,9 +242,7 @@ public final class TextView extends Region implements UndoableText {
     private void measure() {
         Bounds bounds = probe.getLayoutBounds();
         double textHeight = Math.ceil(bounds.getHeight());
-        metrics =
-                new FontMetrics(
-                        bounds.getWidth() / probe.getText().length(), textHeight, textHeight + 3);
+        metrics = new FontMetrics(bounds.getWidth() / probe.getText().length(), textHeight, textHeight + 3);
     }
 
     private int columns() {
@@ -267,11 +261,9 @@ public final class TextView extends Region implements UndoableText {
         return TextPage.textX(gutterWidth());
     }
 
-    private void layoutBars(
-            double barWidth, double barHeight, boolean isWide, double mostX, double textWidth) {
+    private void layoutBars(double barWidth, double barHeight, boolean isWide, double mostX, double textWidth) {
         vertical.setMax(scroll.most());
-        vertical.setVisibleAmount(
-                scroll.most() * scroll.height() / (rows.count() * metrics.rowHeight()));
+        vertical.setVisibleAmount(scroll.most() * scroll.height() / (rows.count() * metrics.rowHeight()));
         vertical.setUnitIncrement(metrics.rowHeight());
         vertical.setBlockIncrement(scroll.height());
         vertical.setValue(scroll.top());
@@ -285,8 +277,7 @@ public final class TextView extends Region implements UndoableText {
             horizontal.setValue(horizontal.getMax());
         }
         horizontal.setVisible(isWide);
-        horizontal.resizeRelocate(
-                gutterWidth(), scroll.height(), getWidth() - barWidth - gutterWidth(), barHeight);
+        horizontal.resizeRelocate(gutterWidth(), scroll.height(), getWidth() - barWidth - gutterWidth(), barHeight);
     }
 
     /** Scrolls to the cursor. */

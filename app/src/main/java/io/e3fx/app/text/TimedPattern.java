@@ -40,12 +40,9 @@ public final class TimedPattern {
      * @throws PatternSyntaxException when the expression can't be read
      */
     public static TimedPattern of(String query, Case caseRule, Kind kind) {
-        int flags =
-                Pattern.MULTILINE
-                        | (kind == Kind.WORDS ? Pattern.LITERAL : 0)
-                        | (caseRule == Case.IGNORED
-                                ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE
-                                : 0);
+        int flags = Pattern.MULTILINE
+                | (kind == Kind.WORDS ? Pattern.LITERAL : 0)
+                | (caseRule == Case.IGNORED ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
         return new TimedPattern(Pattern.compile(query, flags));
     }
 

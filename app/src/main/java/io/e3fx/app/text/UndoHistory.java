@@ -42,10 +42,9 @@ final class UndoHistory {
     void add(Edit edit, Kind kind) {
         undone.forEach(change -> characters -= change.edit().size());
         undone.clear();
-        Optional<Edit> joined =
-                isClosed || done.isEmpty() || done.getLast().kind() != kind
-                        ? Optional.empty()
-                        : joined(done.getLast().edit(), edit, kind);
+        Optional<Edit> joined = isClosed || done.isEmpty() || done.getLast().kind() != kind
+                ? Optional.empty()
+                : joined(done.getLast().edit(), edit, kind);
         joined.ifPresent(_ -> characters -= done.removeLast().edit().size());
         Edit whole = joined.orElse(edit);
         done.addLast(new Change(whole, kind));
@@ -81,23 +80,19 @@ final class UndoHistory {
     private static Optional<Edit> joined(Edit before, Edit now, Kind kind) {
         return switch (kind) {
             case TYPED ->
-                    now.removed().isEmpty()
-                                    && now.at() == before.at() + before.inserted().length()
-                                    && now.inserted().indexOf('\n') < 0
-                            ? Optional.of(
-                                    new Edit(
-                                            before.at(),
-                                            before.removed(),
-                                            before.inserted() + now.inserted()))
-                            : Optional.empty();
+                now.removed().isEmpty()
+                                && now.at() == before.at() + before.inserted().length()
+                                && now.inserted().indexOf('\n') < 0
+                        ? Optional.of(new Edit(before.at(), before.removed(), before.inserted() + now.inserted()))
+                        : Optional.empty();
             case BACKWARD ->
-                    now.at() + now.removed().length() == before.at()
-                            ? Optional.of(new Edit(now.at(), now.removed() + before.removed(), ""))
-                            : Optional.empty();
+                now.at() + now.removed().length() == before.at()
+                        ? Optional.of(new Edit(now.at(), now.removed() + before.removed(), ""))
+                        : Optional.empty();
             case FORWARD ->
-                    now.at() == before.at()
-                            ? Optional.of(new Edit(now.at(), before.removed() + now.removed(), ""))
-                            : Optional.empty();
+                now.at() == before.at()
+                        ? Optional.of(new Edit(now.at(), before.removed() + now.removed(), ""))
+                        : Optional.empty();
             case OTHER -> Optional.empty();
         };
     }

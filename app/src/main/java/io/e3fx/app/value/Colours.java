@@ -16,8 +16,9 @@ final class Colours {
     private static final List<Token.Kind> KINDS = List.of(Token.Kind.values());
 
     /** The style classes of the kinds of parts. */
-    static final List<String> STYLE_CLASSES =
-            KINDS.stream().map(kind -> "code-" + kind.name().toLowerCase(Locale.ROOT)).toList();
+    static final List<String> STYLE_CLASSES = KINDS.stream()
+            .map(kind -> "code-" + kind.name().toLowerCase(Locale.ROOT))
+            .toList();
 
     private Colours() {}
 

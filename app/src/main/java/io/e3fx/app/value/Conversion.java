@@ -30,32 +30,28 @@ sealed interface Conversion {
             case LAID_OUT -> of(format, Formats.pretty(format, value));
             case MINIFIED -> of(format, Formats.minify(format, value));
             case BYTES -> new Text(HexDump.of(bytes(value)), Spans.none());
-            case HEX, BASE64 ->
-                    new Text(display.spelling().orElseThrow().spell(value), Spans.none());
-            case UNPACKED ->
-                    Gzip.unpacked(value).map(Conversion::unpacked).orElseGet(Conversion::damaged);
+            case HEX, BASE64 -> new Text(display.spelling().orElseThrow().spell(value), Spans.none());
+            case UNPACKED -> Gzip.unpacked(value).map(Conversion::unpacked).orElseGet(Conversion::damaged);
             case OBJECT ->
-                    KubernetesObject.text(value)
-                            .map(text -> coloured(Format.YAML, text))
-                            .orElseGet(Conversion::damaged);
+                KubernetesObject.text(value)
+                        .map(text -> coloured(Format.YAML, text))
+                        .orElseGet(Conversion::damaged);
             case DECODED_BYTES ->
-                    Base64Content.of(value)
-                            .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
-                            .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
+                Base64Content.of(value)
+                        .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
+                        .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
             case DECODED ->
-                    Base64Content.of(value)
-                            .map(content -> decoded(content, charset))
-                            .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
+                Base64Content.of(value)
+                        .map(content -> decoded(content, charset))
+                        .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
         };
     }
 
     private static Conversion of(Format format, Reformatted result) {
         return switch (result) {
             case Reformatted.Done done -> coloured(format, done.text());
-            case Reformatted.Broken broken ->
-                    new Refused(new ConversionFailure.Broken(broken.error()));
-            case Reformatted.Refused refused ->
-                    new Refused(new ConversionFailure.Impossible(refused.reason()));
+            case Reformatted.Broken broken -> new Refused(new ConversionFailure.Broken(broken.error()));
+            case Reformatted.Refused refused -> new Refused(new ConversionFailure.Impossible(refused.reason()));
         };
     }
 
@@ -67,9 +63,7 @@ sealed interface Conversion {
 
     /** Half of a pair that was typed is sent as a question mark. */
     private static byte[] bytes(String value) {
-        return ByteText.isBinary(value)
-                ? ByteText.bytes(value)
-                : value.getBytes(StandardCharsets.UTF_8);
+        return ByteText.isBinary(value) ? ByteText.bytes(value) : value.getBytes(StandardCharsets.UTF_8);
     }
 
     private static Conversion unpacked(String text) {

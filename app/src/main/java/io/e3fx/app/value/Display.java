@@ -32,8 +32,7 @@ enum Display {
         return switch (this) {
             case HEX -> Optional.of(ByteSpelling.HEX);
             case BASE64 -> Optional.of(ByteSpelling.BASE64);
-            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT ->
-                    Optional.empty();
+            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT -> Optional.empty();
         };
     }
 

@@ -46,15 +46,14 @@ final class FindBar extends VBox implements AutoCloseable {
         query.textProperty().bindBidirectional(model.queryProperty());
         replacement.textProperty().bindBidirectional(model.replacementProperty());
         count.setMinWidth(USE_PREF_SIZE);
-        HBox first =
-                new HBox(
-                        query,
-                        toggle("find.case", "find-case", model.matchesCaseProperty()),
-                        toggle("find.expression", "find-expression", model.expressionProperty()),
-                        count,
-                        small(Icon.CHEVRON_UP, "find.previous", model::previous),
-                        small(Icon.CHEVRON_DOWN, "find.next", model::next),
-                        small(Icon.CLOSE, "find.close", this::dismiss));
+        HBox first = new HBox(
+                query,
+                toggle("find.case", "find-case", model.matchesCaseProperty()),
+                toggle("find.expression", "find-expression", model.expressionProperty()),
+                count,
+                small(Icon.CHEVRON_UP, "find.previous", model::previous),
+                small(Icon.CHEVRON_DOWN, "find.next", model::next),
+                small(Icon.CLOSE, "find.close", this::dismiss));
         Button one = button("find.replace", "find-replace", model::replace);
         Button all = button("find.replaceAll", "find-replace-all", model::replaceAll);
         second = new HBox(replacement, one, all);

@@ -33,12 +33,7 @@ final class FindViewModel implements AutoCloseable {
      * @param trouble why nothing is known
      * @param isUnderWay whether the search is still under way
      */
-    record Findings(
-            Spans places,
-            int current,
-            boolean isCut,
-            Optional<Result> trouble,
-            boolean isUnderWay) {
+    record Findings(Spans places, int current, boolean isCut, Optional<Result> trouble, boolean isUnderWay) {
         static final Findings NONE = new Findings(Spans.none(), -1, false, Optional.empty(), false);
     }
 
@@ -56,8 +51,7 @@ final class FindViewModel implements AutoCloseable {
     private final StringProperty replacement = new SimpleStringProperty("");
     private final BooleanProperty matchesCase = new SimpleBooleanProperty();
     private final BooleanProperty isExpression = new SimpleBooleanProperty();
-    private final ReadOnlyObjectWrapper<Findings> findings =
-            new ReadOnlyObjectWrapper<>(Findings.NONE);
+    private final ReadOnlyObjectWrapper<Findings> findings = new ReadOnlyObjectWrapper<>(Findings.NONE);
     private final Subscription following;
     private String searched = "";
     private Step wanted = Step.NONE;
@@ -137,16 +131,14 @@ final class FindViewModel implements AutoCloseable {
         String text = buffer.text();
         TextSearch search = search();
         String by = replacement.get();
-        replacing.run(
-                () -> search.replacement(text, from, to, by),
-                result -> {
-                    if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
-                        buffer.replace(from, to, done.text());
-                        search(Step.NEXT, Duration.ZERO);
-                    } else {
-                        tell(result);
-                    }
-                });
+        replacing.run(() -> search.replacement(text, from, to, by), result -> {
+            if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
+                buffer.replace(from, to, done.text());
+                search(Step.NEXT, Duration.ZERO);
+            } else {
+                tell(result);
+            }
+        });
     }
 
     /** Replaces all places, as one change. */
@@ -154,15 +146,13 @@ final class FindViewModel implements AutoCloseable {
         String text = buffer.text();
         TextSearch search = search();
         String by = replacement.get();
-        replacing.run(
-                () -> search.replaceAll(text, by),
-                result -> {
-                    if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
-                        buffer.change(done.text());
-                    } else {
-                        tell(result);
-                    }
-                });
+        replacing.run(() -> search.replaceAll(text, by), result -> {
+            if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
+                buffer.change(done.text());
+            } else {
+                tell(result);
+            }
+        });
     }
 
     @Override
@@ -196,25 +186,21 @@ final class FindViewModel implements AutoCloseable {
         TextSearch search = search();
         Findings now = findings.get();
         findings.set(new Findings(now.places(), -1, now.isCut(), Optional.empty(), true));
-        searching.run(
-                quiet,
-                () -> search.find(text),
-                result -> {
-                    searched = text;
-                    tell(result);
-                });
+        searching.run(quiet, () -> search.find(text), result -> {
+            searched = text;
+            tell(result);
+        });
     }
 
     private void tell(Result result) {
         switch (result) {
             case Result.Found found -> {
-                findings.set(
-                        new Findings(found.places(), -1, found.isCut(), Optional.empty(), false));
+                findings.set(new Findings(found.places(), -1, found.isCut(), Optional.empty(), false));
                 take(wanted);
             }
             case Result.Replaced _ -> {}
             case Result.Wrong _, Result.TooMuch _ ->
-                    findings.set(new Findings(Spans.none(), -1, false, Optional.of(result), false));
+                findings.set(new Findings(Spans.none(), -1, false, Optional.of(result), false));
         }
     }
 
@@ -237,17 +223,15 @@ final class FindViewModel implements AutoCloseable {
         if (count == 0 || step == Step.NONE) {
             return;
         }
-        int number =
-                switch (step) {
-                    case NONE, FIRST -> places.firstBehind(origin);
-                    case NEXT -> firstFrom(places, now.to());
-                    case PREVIOUS -> firstFrom(places, now.from()) - 1;
-                };
+        int number = switch (step) {
+            case NONE, FIRST -> places.firstBehind(origin);
+            case NEXT -> firstFrom(places, now.to());
+            case PREVIOUS -> firstFrom(places, now.from()) - 1;
+        };
         int current = Math.floorMod(number, count);
         buffer.select(places.from(current), places.to(current));
         origin = places.from(current);
-        findings.set(
-                new Findings(places, current, findings.get().isCut(), Optional.empty(), false));
+        findings.set(new Findings(places, current, findings.get().isCut(), Optional.empty(), false));
     }
 
     /** The first one that begins there or behind. */

@@ -23,14 +23,11 @@ public final class Finder implements AutoCloseable {
      * @param mark told the places that are found, and the number of the one that is chosen, -1 for none
      * @param back puts the cursor back into the text
      */
-    public Finder(
-            ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
+    public Finder(ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
         model = new FindViewModel(context, buffer);
         bar = new FindBar(model, context.texts(), back);
         subscriptions.add(bar::close);
-        subscriptions.add(
-                model.findingsProperty()
-                        .subscribe(now -> mark.accept(now.places(), now.current())));
+        subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.places(), now.current())));
     }
 
     /** What is put above the text; it shows itself when it is needed. */

@@ -33,13 +33,12 @@ import javafx.scene.layout.HBox;
 /** What a value is taken for, how it is shown, and what can be done to its layout. */
 final class FormatBar extends HBox implements AutoCloseable {
 
-    private static final List<Charset> CHARSETS =
-            List.of(
-                    StandardCharsets.UTF_8,
-                    StandardCharsets.ISO_8859_1,
-                    StandardCharsets.UTF_16LE,
-                    StandardCharsets.UTF_16BE,
-                    StandardCharsets.US_ASCII);
+    private static final List<Charset> CHARSETS = List.of(
+            StandardCharsets.UTF_8,
+            StandardCharsets.ISO_8859_1,
+            StandardCharsets.UTF_16LE,
+            StandardCharsets.UTF_16BE,
+            StandardCharsets.US_ASCII);
 
     private final ValueViewModel model;
     private final Texts texts;
@@ -74,17 +73,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         wrap.setAccessibleText(texts.get("value.wrap"));
         wrap.selectedProperty().bindBidirectional(wraps);
         subscriptions.add(() -> wrap.selectedProperty().unbindBidirectional(wraps));
-        getChildren()
-                .addAll(
-                        format,
-                        display,
-                        charset,
-                        layOut,
-                        minify,
-                        valid,
-                        Nodes.spacer(),
-                        search,
-                        wrap);
+        getChildren().addAll(format, display, charset, layOut, minify, valid, Nodes.spacer(), search, wrap);
         subscriptions.add(model.stateProperty().subscribe(this::show));
     }
 
@@ -98,7 +87,8 @@ final class FormatBar extends HBox implements AutoCloseable {
         layOut.setDisable(isLeft);
         minify.setDisable(isLeft);
         Nodes.show(
-                valid, now.check().filter(check -> check instanceof FormatCheck.Valid).isPresent());
+                valid,
+                now.check().filter(check -> check instanceof FormatCheck.Valid).isPresent());
         Offer offer = new Offer(now.display(), now.charset(), now.chosen(), now.facts());
         if (shown.filter(offer::equals).isEmpty()) {
             shown = Optional.of(offer);
@@ -117,36 +107,32 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     /** What the menus depend on: they are not made anew with each letter that is typed. */
-    private record Offer(
-            Display display, Charset charset, Optional<Format> chosen, ValueState.Facts facts) {}
+    private record Offer(Display display, Charset charset, Optional<Format> chosen, ValueState.Facts facts) {}
 
     private List<RadioMenuItem> charsets(ValueState now) {
         ToggleGroup group = new ToggleGroup();
         return CHARSETS.stream()
-                .map(one ->
-                        item(group, one.name(), one.equals(now.charset()), () -> model.decode(one)))
+                .map(one -> item(group, one.name(), one.equals(now.charset()), () -> model.decode(one)))
                 .toList();
     }
 
     private List<MenuItem> formats(ValueState now) {
         ToggleGroup group = new ToggleGroup();
         List<MenuItem> items = new ArrayList<>();
-        items.add(
-                item(
-                        group,
-                        texts.get(
-                                "value.format.detected",
-                                texts.get("format." + now.facts().detected())),
-                        now.chosen().isEmpty(),
-                        () -> model.choose(Optional.empty())));
+        items.add(item(
+                group,
+                texts.get(
+                        "value.format.detected",
+                        texts.get("format." + now.facts().detected())),
+                now.chosen().isEmpty(),
+                () -> model.choose(Optional.empty())));
         items.add(new SeparatorMenuItem());
         for (Format one : Format.values()) {
-            items.add(
-                    item(
-                            group,
-                            texts.get("format." + one),
-                            now.chosen().filter(one::equals).isPresent(),
-                            () -> model.choose(Optional.of(one))));
+            items.add(item(
+                    group,
+                    texts.get("format." + one),
+                    now.chosen().filter(one::equals).isPresent(),
+                    () -> model.choose(Optional.of(one))));
         }
         return items;
     }
@@ -155,12 +141,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         ToggleGroup group = new ToggleGroup();
         return Arrays.stream(Display.values())
                 .filter(one -> isOffered(one, now))
-                .map(one ->
-                        item(
-                                group,
-                                texts.get("display." + one),
-                                one == now.display(),
-                                () -> model.showAs(one)))
+                .map(one -> item(group, texts.get("display." + one), one == now.display(), () -> model.showAs(one)))
                 .toList();
     }
 
@@ -175,8 +156,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         };
     }
 
-    private static RadioMenuItem item(
-            ToggleGroup group, String text, boolean isChosen, Runnable action) {
+    private static RadioMenuItem item(ToggleGroup group, String text, boolean isChosen, Runnable action) {
         RadioMenuItem item = new RadioMenuItem(text);
         item.setToggleGroup(group);
         item.setSelected(isChosen);
@@ -191,11 +171,9 @@ final class FormatBar extends HBox implements AutoCloseable {
         menu.setTooltip(new Tooltip(texts.get(name)));
         menu.setMinWidth(USE_PREF_SIZE);
         // The name of the control is followed by what it says now.
-        subscriptions.add(
-                menu.textProperty()
-                        .subscribe(now ->
-                                menu.setAccessibleText(
-                                        "%s: %s".formatted(texts.get(name), now).strip())));
+        subscriptions.add(menu.textProperty()
+                .subscribe(now -> menu.setAccessibleText(
+                        "%s: %s".formatted(texts.get(name), now).strip())));
     }
 
     private Button action(Icon icon, String name, String id, Runnable action) {

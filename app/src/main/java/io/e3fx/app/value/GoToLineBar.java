@@ -17,8 +17,7 @@ import javafx.scene.layout.HBox;
 /** Asks for a line, and a column in it. Hidden until it is wanted. */
 final class GoToLineBar extends HBox {
 
-    private static final Pattern PLACE =
-            Pattern.compile("\\s*(\\d{1,9})\\s*(?:[:,]\\s*(\\d{1,9})\\s*)?");
+    private static final Pattern PLACE = Pattern.compile("\\s*(\\d{1,9})\\s*(?:[:,]\\s*(\\d{1,9})\\s*)?");
 
     private final TextView view;
     private final Texts texts;
@@ -43,16 +42,13 @@ final class GoToLineBar extends HBox {
                         line,
                         range,
                         Nodes.spacer(),
-                        Nodes.iconButton(
-                                Icon.CLOSE, texts.get("find.close"), this::dismiss, Styles.SMALL));
-        addEventHandler(
-                KeyEvent.KEY_PRESSED,
-                press -> {
-                    if (press.getCode() == KeyCode.ESCAPE) {
-                        dismiss();
-                        press.consume();
-                    }
-                });
+                        Nodes.iconButton(Icon.CLOSE, texts.get("find.close"), this::dismiss, Styles.SMALL));
+        addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ESCAPE) {
+                dismiss();
+                press.consume();
+            }
+        });
         Nodes.show(this, false);
     }
 

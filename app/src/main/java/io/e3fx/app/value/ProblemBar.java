@@ -83,9 +83,8 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (check.orElse(null)) {
             case FormatCheck.Invalid invalid -> invalid(now, invalid);
             case FormatCheck.Unchecked(FormatCheck.Reason reason)
-                    when reason == FormatCheck.Reason.TOO_LARGE
-                            || reason == FormatCheck.Reason.TOO_DEEP ->
-                    say(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
+            when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
+                say(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
             case FormatCheck.Unchecked _, FormatCheck.Valid _ -> Nodes.show(this, false);
             case null -> Nodes.show(this, false);
         }
@@ -95,21 +94,16 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                    say(
-                            Icon.WARNING,
-                            "warning",
-                            texts.get("value.refused." + impossible.reason(), formatName(now)));
+                say(Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
             case ConversionFailure.NoText noText ->
-                    say(
-                            Icon.WARNING,
-                            "warning",
-                            texts.get("value.refused.charset", noText.charset().name()));
-            case ConversionFailure.Damaged _ ->
-                    say(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
+                say(
+                        Icon.WARNING,
+                        "warning",
+                        texts.get("value.refused.charset", noText.charset().name()));
+            case ConversionFailure.Damaged _ -> say(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
             case ConversionFailure.NoBytes _ ->
-                    say(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
-            case ConversionFailure.NoBase64 _ ->
-                    say(Icon.WARNING, "warning", texts.get("value.refused.base64"));
+                say(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
+            case ConversionFailure.NoBase64 _ -> say(Icon.WARNING, "warning", texts.get("value.refused.base64"));
         }
     }
 

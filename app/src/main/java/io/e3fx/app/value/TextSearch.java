@@ -48,55 +48,49 @@ record TextSearch(String query, Case caseRule, Kind kind) {
 
     /** All places in the text, empty ones left out. */
     Result find(String text) {
-        return guarded(
-                text,
-                matcher -> {
-                    Spans.Builder places = new Spans.Builder(64);
-                    while (matcher.find()) {
-                        if (places.count() == MOST_FOUND) {
-                            return new Result.Found(places.build(), true);
-                        }
-                        places.add(matcher.start(), matcher.end(), 0);
-                    }
-                    return new Result.Found(places.build(), false);
-                });
+        return guarded(text, matcher -> {
+            Spans.Builder places = new Spans.Builder(64);
+            while (matcher.find()) {
+                if (places.count() == MOST_FOUND) {
+                    return new Result.Found(places.build(), true);
+                }
+                places.add(matcher.start(), matcher.end(), 0);
+            }
+            return new Result.Found(places.build(), false);
+        });
     }
 
     /** What stands at one place after it was replaced; {@link Result.TooMuch} if the place is none any more. */
     Result replacement(String text, int from, int to, String by) {
-        return guarded(
-                text,
-                matcher -> {
-                    matcher.useTransparentBounds(true).useAnchoringBounds(false);
-                    matcher.region(from, text.length());
-                    if (!matcher.lookingAt() || matcher.end() != to) {
-                        return new Result.TooMuch();
-                    }
-                    StringBuilder out = new StringBuilder();
-                    matcher.appendReplacement(out, replacement(by));
-                    return new Result.Replaced(out.substring(from), 1);
-                });
+        return guarded(text, matcher -> {
+            matcher.useTransparentBounds(true).useAnchoringBounds(false);
+            matcher.region(from, text.length());
+            if (!matcher.lookingAt() || matcher.end() != to) {
+                return new Result.TooMuch();
+            }
+            StringBuilder out = new StringBuilder();
+            matcher.appendReplacement(out, replacement(by));
+            return new Result.Replaced(out.substring(from), 1);
+        });
     }
 
     /** The text with all places replaced. */
     Result replaceAll(String text, String by) {
-        return guarded(
-                text,
-                matcher -> {
-                    StringBuilder out = new StringBuilder(text.length());
-                    int count = 0;
-                    while (matcher.find()) {
-                        if (matcher.end() > matcher.start()) {
-                            matcher.appendReplacement(out, replacement(by));
-                            count++;
-                        }
-                        if (out.length() > LONGEST_RESULT) {
-                            return new Result.TooMuch();
-                        }
-                    }
-                    matcher.appendTail(out);
-                    return new Result.Replaced(out.toString(), count);
-                });
+        return guarded(text, matcher -> {
+            StringBuilder out = new StringBuilder(text.length());
+            int count = 0;
+            while (matcher.find()) {
+                if (matcher.end() > matcher.start()) {
+                    matcher.appendReplacement(out, replacement(by));
+                    count++;
+                }
+                if (out.length() > LONGEST_RESULT) {
+                    return new Result.TooMuch();
+                }
+            }
+            matcher.appendTail(out);
+            return new Result.Replaced(out.toString(), count);
+        });
     }
 
     private String replacement(String by) {
@@ -108,9 +102,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
             return new Result.Found(Spans.none(), false);
         }
         try {
-            return TimedPattern.of(query, caseRule, kind)
-                    .on(text, work::on)
-                    .orElseGet(Result.TooMuch::new);
+            return TimedPattern.of(query, caseRule, kind).on(text, work::on).orElseGet(Result.TooMuch::new);
         } catch (PatternSyntaxException wrong) {
             return new Result.Wrong(wrong.getDescription());
         } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {

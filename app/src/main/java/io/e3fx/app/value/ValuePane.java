@@ -25,16 +25,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     public ValuePane(String accessibleName, ValueContext context) {
         Texts texts = context.texts();
         model = new ValueViewModel(context);
-        view =
-                new TextView(
-                        model.buffer(),
-                        Colours.STYLE_CLASSES,
-                        TextNames.of(accessibleName, texts::get));
+        view = new TextView(model.buffer(), Colours.STYLE_CLASSES, TextNames.of(accessibleName, texts::get));
         view.setId("value");
         finder = new Finder(context, model.buffer(), view::find, view::requestFocus);
         goToBar = new GoToLineBar(view, texts);
-        FormatBar formatBar =
-                new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
+        FormatBar formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
         ProblemBar problems = new ProblemBar(model, texts, this::jump);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
@@ -43,21 +38,18 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         setCenter(view);
         setBottom(problems);
         view.wrapsProperty()
-                .bind(
-                        Bindings.createBooleanBinding(
-                                () -> context.choices().wrapsProperty().get() && !isTable(),
-                                context.choices().wrapsProperty(),
-                                model.stateProperty()));
+                .bind(Bindings.createBooleanBinding(
+                        () -> context.choices().wrapsProperty().get() && !isTable(),
+                        context.choices().wrapsProperty(),
+                        model.stateProperty()));
         subscriptions.add(view.wrapsProperty()::unbind);
         subscriptions.add(formatBar::close);
         subscriptions.add(problems::close);
         subscriptions.add(finder::close);
-        subscriptions.add(
-                model.stateProperty()
-                        .subscribe(now -> {
-                            view.editableProperty().set(now.isEditable());
-                            finder.setEditable(now.isEditable());
-                        }));
+        subscriptions.add(model.stateProperty().subscribe(now -> {
+            view.editableProperty().set(now.isEditable());
+            finder.setEditable(now.isEditable());
+        }));
         subscriptions.add(model.coloursProperty().subscribe(view::colour));
         view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
     }

@@ -58,13 +58,11 @@ record ValueState(
 
     /** With this display, as it should be and not as it could not be. */
     ValueState shown(Display next, Charset nextCharset) {
-        return new ValueState(
-                next, nextCharset, chosen, facts, check, Optional.empty(), isEditable);
+        return new ValueState(next, nextCharset, chosen, facts, check, Optional.empty(), isEditable);
     }
 
     ValueState chosen(Optional<Format> next) {
-        return new ValueState(
-                display, charset, next, facts, Optional.empty(), Optional.empty(), isEditable);
+        return new ValueState(display, charset, next, facts, Optional.empty(), Optional.empty(), isEditable);
     }
 
     ValueState known(Facts next) {

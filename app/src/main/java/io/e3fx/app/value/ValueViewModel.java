@@ -38,8 +38,7 @@ final class ValueViewModel implements AutoCloseable {
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
     private final ReadOnlyStringWrapper value = new ReadOnlyStringWrapper("");
-    private final ReadOnlyObjectWrapper<ValueState> state =
-            new ReadOnlyObjectWrapper<>(ValueState.initial());
+    private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper broken = new ReadOnlyBooleanWrapper();
     private final Latest looking;
@@ -187,18 +186,16 @@ final class ValueViewModel implements AutoCloseable {
         Format format = state.get().format();
         Charset charset = state.get().charset();
         state.set(state.get().refused(Optional.empty()));
-        converting.run(
-                () -> Conversion.of(wanted, format, charset, text),
-                result -> {
-                    switch (result) {
-                        case Conversion.Text done -> {
-                            if (state.get().isEditable() && text.equals(buffer.text())) {
-                                buffer.change(done.text());
-                            }
-                        }
-                        case Conversion.Refused refused -> refuse(refused.failure());
+        converting.run(() -> Conversion.of(wanted, format, charset, text), result -> {
+            switch (result) {
+                case Conversion.Text done -> {
+                    if (state.get().isEditable() && text.equals(buffer.text())) {
+                        buffer.change(done.text());
                     }
-                });
+                }
+                case Conversion.Refused refused -> refuse(refused.failure());
+            }
+        });
     }
 
     private void convert(Display wanted, Charset charset) {
@@ -212,26 +209,24 @@ final class ValueViewModel implements AutoCloseable {
             updateEditable();
             return;
         }
-        converting.run(
-                () -> Conversion.of(wanted, format, charset, text),
-                result -> {
-                    switch (result) {
-                        case Conversion.Text done -> {
-                            state.set(state.get().shown(wanted, charset));
-                            showText(done.text(), done.colours(), false);
-                        }
-                        case Conversion.Refused refused -> {
-                            if (state.get().facts().bytes() == ByteKind.TEXT) {
-                                showAs(Display.AS_IS);
-                            } else {
-                                state.set(state.get().shown(Display.BYTES, charset));
-                                showText(HexDump.of(ByteText.bytes(text)), Spans.none(), false);
-                            }
-                            refuse(refused.failure());
-                        }
+        converting.run(() -> Conversion.of(wanted, format, charset, text), result -> {
+            switch (result) {
+                case Conversion.Text done -> {
+                    state.set(state.get().shown(wanted, charset));
+                    showText(done.text(), done.colours(), false);
+                }
+                case Conversion.Refused refused -> {
+                    if (state.get().facts().bytes() == ByteKind.TEXT) {
+                        showAs(Display.AS_IS);
+                    } else {
+                        state.set(state.get().shown(Display.BYTES, charset));
+                        showText(HexDump.of(ByteText.bytes(text)), Spans.none(), false);
                     }
-                    updateEditable();
-                });
+                    refuse(refused.failure());
+                }
+            }
+            updateEditable();
+        });
     }
 
     private void refuse(ConversionFailure failure) {
@@ -250,28 +245,21 @@ final class ValueViewModel implements AutoCloseable {
 
     private void taken(TextBuffer.State before, TextBuffer.State now) {
         if (!isShowing && !before.text().equals(now.text())) {
-            Optional<String> typed =
-                    state.get()
-                            .display()
-                            .spelling()
-                            .map(spelling -> spelling.value(now.text()))
-                            .orElseGet(() -> Optional.of(now.text()));
+            Optional<String> typed = state.get()
+                    .display()
+                    .spelling()
+                    .map(spelling -> spelling.value(now.text()))
+                    .orElseGet(() -> Optional.of(now.text()));
             broken.set(typed.isEmpty());
-            state.set(
-                    state.get()
-                            .refused(
-                                    typed.isEmpty()
-                                            ? Optional.of(new ConversionFailure.NoBytes())
-                                            : Optional.empty()));
+            state.set(state.get()
+                    .refused(typed.isEmpty() ? Optional.of(new ConversionFailure.NoBytes()) : Optional.empty()));
             typed.ifPresent(value::set);
             look(QUIET);
         }
     }
 
     private static Format atFirstSight(String text, ByteKind kind) {
-        return kind == ByteKind.TEXT && text.length() <= LITTLE
-                ? Format.atFirstSight(text)
-                : Format.PLAIN;
+        return kind == ByteKind.TEXT && text.length() <= LITTLE ? Format.atFirstSight(text) : Format.PLAIN;
     }
 
     /** Tells the format, colours and checks; until that is done, the format is what it was. */
@@ -302,12 +290,10 @@ final class ValueViewModel implements AutoCloseable {
         static Look at(String text, Optional<Format> chosen, Format before) {
             ByteKind kind = ByteKind.of(text);
             Format detected = kind == ByteKind.TEXT ? Format.of(text, before) : Format.PLAIN;
-            boolean isBase64 = detected == Format.PLAIN && Base64Content.of(text).isPresent();
+            boolean isBase64 =
+                    detected == Format.PLAIN && Base64Content.of(text).isPresent();
             Format format = chosen.orElse(detected);
-            return new Look(
-                    new Facts(detected, isBase64, kind),
-                    Colours.of(format, text),
-                    Formats.check(format, text));
+            return new Look(new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
         }
     }
 }

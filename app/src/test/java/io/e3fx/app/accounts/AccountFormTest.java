@@ -22,12 +22,10 @@ class AccountFormTest {
     private static final Permission APP = new Permission(new Keys.Prefix("/app/"), Access.READ);
     private static final User ANN = new User("ann", List.of("a", "b"));
     private static final Accounts NOW =
-            new Accounts(
-                    false, Accounts.Scope.ALL, List.of(ANN), List.of(new Role("a", List.of())));
+            new Accounts(false, Accounts.Scope.ALL, List.of(ANN), List.of(new Role("a", List.of())));
 
     private static AccountForm form(String name, String password, String again, Keys keys) {
-        return new AccountForm(
-                name, password, again, Set.of("b", "c"), new Permission(keys, Access.READ));
+        return new AccountForm(name, password, again, Set.of("b", "c"), new Permission(keys, Access.READ));
     }
 
     private static Optional<Wrong> user(String name, String password, String again) {
@@ -64,16 +62,9 @@ class AccountFormTest {
     @Test
     void rolesAreChangedWhereTheyDiffer() {
         AccountSelection chosen =
-                new AccountSelection(
-                        Optional.of(NOW),
-                        Optional.empty(),
-                        false,
-                        Optional.of(ANN),
-                        Optional.empty());
+                new AccountSelection(Optional.of(NOW), Optional.empty(), false, Optional.of(ANN), Optional.empty());
         assertThat(form("", "", "", APP.keys()).changes(Action.SET_ROLES, chosen))
-                .containsExactly(
-                        new AccountChange.RevokeRole("ann", "a"),
-                        new AccountChange.GrantRole("ann", "c"));
+                .containsExactly(new AccountChange.RevokeRole("ann", "a"), new AccountChange.GrantRole("ann", "c"));
     }
 
     @Test
@@ -85,12 +76,11 @@ class AccountFormTest {
                         new AccountChange.AddRole("root"),
                         new AccountChange.GrantRole("root", "root"),
                         new AccountChange.Enable());
-        Accounts made =
-                new Accounts(
-                        false,
-                        Accounts.Scope.ALL,
-                        List.of(new User("root", List.of("root"))),
-                        List.of(new Role("root", List.of())));
+        Accounts made = new Accounts(
+                false,
+                Accounts.Scope.ALL,
+                List.of(new User("root", List.of("root"))),
+                List.of(new Role("root", List.of())));
         assertThat(AccountForm.enabling(made, "x"))
                 .containsExactly(new AccountChange.SetPassword(root), new AccountChange.Enable());
     }

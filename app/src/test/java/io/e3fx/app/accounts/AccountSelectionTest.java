@@ -28,7 +28,8 @@ class AccountSelectionTest {
     @Test
     void whoHasNotTheRoleRootMayOnlySignInAsSomebodyElse() {
         AccountSelection now = chosen(true, Scope.OWN, "bob", "editors");
-        assertThat(Stream.of(Action.values()).filter(action -> now.obstacle(action).isEmpty()))
+        assertThat(Stream.of(Action.values())
+                        .filter(action -> now.obstacle(action).isEmpty()))
                 .containsExactly(Action.SIGN_IN);
         assertThat(now.obstacle(Action.ADD_USER)).contains(Obstacle.NOT_ROOT);
     }

@@ -36,28 +36,22 @@ class AccountsViewTest {
 
     @Start
     void start(Stage stage) throws Exception {
-        for (AccountChange change :
-                List.of(
-                        new AccountChange.AddUser(new Credentials("root", "x")),
-                        new AccountChange.AddUser(new Credentials("bob", "x")),
-                        new AccountChange.AddRole("root"),
-                        new AccountChange.AddRole("editors"),
-                        new AccountChange.Allow(
-                                "editors",
-                                new Permission(new Keys.Prefix("/app/"), Access.READ_WRITE)),
-                        new AccountChange.GrantRole("root", "root"),
-                        new AccountChange.GrantRole("bob", "editors"),
-                        new AccountChange.Enable())) {
+        for (AccountChange change : List.of(
+                new AccountChange.AddUser(new Credentials("root", "x")),
+                new AccountChange.AddUser(new Credentials("bob", "x")),
+                new AccountChange.AddRole("root"),
+                new AccountChange.AddRole("editors"),
+                new AccountChange.Allow("editors", new Permission(new Keys.Prefix("/app/"), Access.READ_WRITE)),
+                new AccountChange.GrantRole("root", "root"),
+                new AccountChange.GrantRole("bob", "editors"),
+                new AccountChange.Enable())) {
             cluster.apply(change);
         }
         Texts texts = Texts.load();
         // What is read again later waits on a thread of its own.
-        model =
-                new AccountsViewModel(
-                        cluster.accounts("root"),
-                        new Background(
-                                work -> Thread.ofVirtual().start(work),
-                                new FxMailbox(Platform::runLater)));
+        model = new AccountsViewModel(
+                cluster.accounts("root"),
+                new Background(work -> Thread.ofVirtual().start(work), new FxMailbox(Platform::runLater)));
         view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);
         stage.setScene(new Scene(view, 1100, 320));
         stage.show();
@@ -82,17 +76,14 @@ class AccountsViewTest {
         await(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         assertThat(robot.lookup("#accounts-remark").queryLabeled().isVisible()).isFalse();
-        robot.interact(() ->
-                model.choose(
-                        model.chosenProperty()
-                                .get()
-                                .accounts()
-                                .orElseThrow()
-                                .user("root")
-                                .orElseThrow()));
+        robot.interact(() -> model.choose(model.chosenProperty()
+                .get()
+                .accounts()
+                .orElseThrow()
+                .user("root")
+                .orElseThrow()));
         assertThat(robot.lookup("#accounts-REMOVE_USER").query().isDisabled()).isTrue();
-        assertThat(robot.lookup("#accounts-remark").queryLabeled().getText())
-                .contains("The user root stays");
+        assertThat(robot.lookup("#accounts-remark").queryLabeled().getText()).contains("The user root stays");
         robot.interact(() -> model.setReadOnly(true));
         assertThat(robot.lookup("#accounts-ADD_USER").query().isDisabled()).isTrue();
         assertThat(robot.lookup("#accounts-remark").queryLabeled().getText()).contains("read-only");
@@ -103,8 +94,7 @@ class AccountsViewTest {
         await(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         List<Optional<?>> ends = new ArrayList<>();
-        robot.interact(
-                () -> model.apply(List.of(new AccountChange.GrantRole("bob", "root")), ends::add));
+        robot.interact(() -> model.apply(List.of(new AccountChange.GrantRole("bob", "root")), ends::add));
         await(robot, "#accounts-users", "editors, root");
         assertThat(ends).containsExactly(Optional.empty());
         assertThat(robot.lookup("#accounts-SET_ROLES").query().isDisabled()).isFalse();

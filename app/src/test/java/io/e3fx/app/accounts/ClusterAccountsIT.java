@@ -37,26 +37,23 @@ class ClusterAccountsIT {
 
     private static final Credentials ROOT = new Credentials("root", "r00t s3cret");
     private static final Credentials ANN = new Credentials("ann", "ann's s3cret");
-    private static final Permission WRITING =
-            new Permission(new Keys.Prefix("/app/"), Permission.Access.READ_WRITE);
-    private static final Permission READING =
-            new Permission(new Keys.Key("/one"), Permission.Access.READ);
+    private static final Permission WRITING = new Permission(new Keys.Prefix("/app/"), Permission.Access.READ_WRITE);
+    private static final Permission READING = new Permission(new Keys.Key("/one"), Permission.Access.READ);
 
     /** What makes a user who may write below a directory, and read one key. */
-    private static final List<AccountChange> MADE =
-            List.of(
-                    new AccountChange.AddUser(ROOT),
-                    new AccountChange.AddRole("editors"),
-                    new AccountChange.Allow(
-                            "editors", new Permission(WRITING.keys(), Permission.Access.READ)),
-                    new AccountChange.Allow("editors", WRITING),
-                    new AccountChange.Allow("editors", READING),
-                    new AccountChange.AddUser(new Credentials("ann", "the first s3cret")),
-                    new AccountChange.SetPassword(ANN),
-                    new AccountChange.GrantRole("ann", "editors"),
-                    new AccountChange.GrantRole("ann", "editors"));
+    private static final List<AccountChange> MADE = List.of(
+            new AccountChange.AddUser(ROOT),
+            new AccountChange.AddRole("editors"),
+            new AccountChange.Allow("editors", new Permission(WRITING.keys(), Permission.Access.READ)),
+            new AccountChange.Allow("editors", WRITING),
+            new AccountChange.Allow("editors", READING),
+            new AccountChange.AddUser(new Credentials("ann", "the first s3cret")),
+            new AccountChange.SetPassword(ANN),
+            new AccountChange.GrantRole("ann", "editors"),
+            new AccountChange.GrantRole("ann", "editors"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
@@ -70,9 +67,7 @@ class ClusterAccountsIT {
 
     private ClusterAccounts start(String kind, ApiVersion api) throws Exception {
         assumeTrue(kind.equals("OURS") || OneMember.isEtcdInstalled(), "etcd is not installed");
-        member =
-                Optional.of(
-                        kind.equals("OURS") ? OneMember.ofOurs(folder) : OneMember.ofEtcd(folder));
+        member = Optional.of(kind.equals("OURS") ? OneMember.ofOurs(folder) : OneMember.ofEtcd(folder));
         var _ = member.get().awaitServing();
         return accounts(access(api));
     }
@@ -115,25 +110,18 @@ class ClusterAccountsIT {
         Accounts own = read(accounts(hers));
         assertThat(own.isOn()).isTrue();
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);
-        assertThat(own.role("editors"))
-                .isEqualTo(api == ApiVersion.V2 ? Optional.empty() : made.role("editors"));
+        assertThat(own.role("editors")).isEqualTo(api == ApiVersion.V2 ? Optional.empty() : made.role("editors"));
 
-        assertThat(
-                        root.apply(
-                                List.of(
-                                        new AccountChange.Forbid("editors", READING),
-                                        new AccountChange.RevokeRole("ann", "editors"),
-                                        new AccountChange.Disable())))
+        assertThat(root.apply(List.of(
+                        new AccountChange.Forbid("editors", READING),
+                        new AccountChange.RevokeRole("ann", "editors"),
+                        new AccountChange.Disable())))
                 .isEmpty();
         Accounts off = read(nobody);
         assertThat(off.isOn()).isFalse();
         assertThat(off.user("ann")).contains(new User("ann", List.of()));
         assertThat(off.role("editors")).contains(new Role("editors", List.of(WRITING)));
-        assertThat(
-                        nobody.apply(
-                                List.of(
-                                        new AccountChange.RemoveUser("ann"),
-                                        new AccountChange.RemoveRole("editors"))))
+        assertThat(nobody.apply(List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors"))))
                 .isEmpty();
         assertThat(read(nobody).user("ann")).isEmpty();
         assertThat(read(nobody).role("editors")).isEmpty();
@@ -144,24 +132,20 @@ class ClusterAccountsIT {
     @CsvSource({"OURS,V3", "ETCD,V3"})
     void rangesAreTheSameWhenTheyComeBack(String kind, ApiVersion api) throws Exception {
         ClusterAccounts accounts = start(kind, api);
-        List<Permission> permissions =
-                List.of(
-                        new Permission(new Keys.Prefix(""), Permission.Access.READ),
-                        new Permission(new Keys.Range("a", "c"), Permission.Access.WRITE),
-                        new Permission(new Keys.Range("x", ""), Permission.Access.READ),
-                        new Permission(new Keys.Key("\uDCFF"), Permission.Access.READ_WRITE));
+        List<Permission> permissions = List.of(
+                new Permission(new Keys.Prefix(""), Permission.Access.READ),
+                new Permission(new Keys.Range("a", "c"), Permission.Access.WRITE),
+                new Permission(new Keys.Range("x", ""), Permission.Access.READ),
+                new Permission(new Keys.Key("\uDCFF"), Permission.Access.READ_WRITE));
         List<AccountChange> changes = new ArrayList<>();
         changes.add(new AccountChange.AddRole("r"));
         permissions.forEach(permission -> changes.add(new AccountChange.Allow("r", permission)));
         assertThat(accounts.apply(changes)).isEmpty();
         assertThat(read(accounts).role("r").orElseThrow().permissions())
                 .containsExactlyInAnyOrderElementsOf(permissions);
-        assertThat(
-                        accounts.apply(
-                                permissions.stream()
-                                        .<AccountChange>map(
-                                                one -> new AccountChange.Forbid("r", one))
-                                        .toList()))
+        assertThat(accounts.apply(permissions.stream()
+                        .<AccountChange>map(one -> new AccountChange.Forbid("r", one))
+                        .toList()))
                 .isEmpty();
         assertThat(read(accounts).role("r")).contains(new Role("r", List.of()));
     }
@@ -176,28 +160,26 @@ class ClusterAccountsIT {
         "ETCD,V2,ETCDCTL",
         "ETCD,V3,ETCDCTL"
     })
-    void whatWasDoneIsDoneByTheCopiedLines(String kind, ApiVersion api, Program program)
-            throws Exception {
+    void whatWasDoneIsDoneByTheCopiedLines(String kind, ApiVersion api, Program program) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "etcdctl is not installed");
         ClusterAccounts accounts = start(kind, api);
-        assertThat(
-                        accounts.apply(
-                                List.of(
-                                        new AccountChange.AddRole("editors"),
-                                        new AccountChange.Allow("editors", READING),
-                                        new AccountChange.Allow("editors", WRITING))))
+        assertThat(accounts.apply(List.of(
+                        new AccountChange.AddRole("editors"),
+                        new AccountChange.Allow("editors", READING),
+                        new AccountChange.Allow("editors", WRITING))))
                 .isEmpty();
-        List<LoggedRequest> changes = sent.stream().filter(one -> !one.request().isRead()).toList();
+        List<LoggedRequest> changes =
+                sent.stream().filter(one -> !one.request().isRead()).toList();
         Optional<Role> made = read(accounts).role("editors");
-        assertThat(accounts.apply(List.of(new AccountChange.RemoveRole("editors")))).isEmpty();
+        assertThat(accounts.apply(List.of(new AccountChange.RemoveRole("editors"))))
+                .isEmpty();
         for (LoggedRequest one : changes) {
             String line =
                     new RequestText(one.endpoint()).line(program, one.request()).orElseThrow();
-            Process shell =
-                    new ProcessBuilder("sh", "-c", line)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process shell = new ProcessBuilder("sh", "-c", line)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             assertThat(shell.waitFor()).as(line).isZero();
         }
         assertThat(read(accounts).role("editors")).isPresent().isEqualTo(made);

@@ -29,27 +29,24 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class ChangesViewTest implements ChangesView.Actions {
 
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final ChangesViewModel model =
-            new ChangesViewModel(
-                    new FakeKeys(),
-                    new TasksViewModel(background, () -> Instant.EPOCH),
-                    background,
-                    () -> Instant.EPOCH,
-                    _ -> {});
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final ChangesViewModel model = new ChangesViewModel(
+            new FakeKeys(),
+            new TasksViewModel(background, () -> Instant.EPOCH),
+            background,
+            () -> Instant.EPOCH,
+            _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;
 
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        view =
-                new ChangesView(
-                        model,
-                        new ChangeTexts(texts, new ProblemTexts(texts::get)),
-                        this,
-                        new ComparisonView(background, texts));
+        view = new ChangesView(
+                model,
+                new ChangeTexts(texts, new ProblemTexts(texts::get)),
+                this,
+                new ComparisonView(background, texts));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }
@@ -77,7 +74,12 @@ class ChangesViewTest implements ChangesView.Actions {
 
     @Override
     public void take(long number, Direction direction) {
-        String key = model.journalProperty().get().entry(number).orElseThrow().label().subject();
+        String key = model.journalProperty()
+                .get()
+                .entry(number)
+                .orElseThrow()
+                .label()
+                .subject();
         taken.add(key + " " + direction);
     }
 

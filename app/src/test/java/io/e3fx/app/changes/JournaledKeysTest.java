@@ -29,16 +29,14 @@ import org.junit.jupiter.api.Test;
 class JournaledKeysTest {
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
-    private static final JournalLimits LIMITS =
-            new JournalLimits(3, 100, new SubtreeReader.Bounds(4, 50));
+    private static final JournalLimits LIMITS = new JournalLimits(3, 100, new SubtreeReader.Bounds(4, 50));
 
     private final FakeKeys cluster = new FakeKeys();
     private final List<Event> told = new ArrayList<>();
     private final JournalKeeper keeper = new JournalKeeper(LIMITS, () -> {});
     private final OwnWrites own = new OwnWrites(3);
     private Instant now = NOON;
-    private final JournaledKeys keys =
-            new JournaledKeys(cluster, keeper, LIMITS, () -> now, told::add, own);
+    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, () -> now, told::add, own);
 
     @Test
     void aSaveIsTakenBackAndDoneAgainByComparing() {
@@ -59,12 +57,10 @@ class JournaledKeysTest {
         String answer =
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"2\",\"modifiedIndex\":%d,\"createdIndex\":%d},"
                         + "\"prevNode\":{\"key\":\"/k\",\"value\":\"1\",\"modifiedIndex\":1,\"createdIndex\":1}}";
-        keys.run(
-                put,
-                _ -> {
-                    long index = cluster.put("/k", "2").node().modifiedIndex();
-                    return answered(200, answer.formatted(index, index));
-                });
+        keys.run(put, _ -> {
+            long index = cluster.put("/k", "2").node().modifiedIndex();
+            return answered(200, answer.formatted(index, index));
+        });
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.value("/k")).contains("1");
     }
@@ -79,8 +75,7 @@ class JournaledKeysTest {
         assertThat(keeper.journal().entries())
                 .singleElement()
                 .satisfies(entry ->
-                        assertThat(entry.items().getFirst().change().kind())
-                                .isEqualTo(Change.Kind.UNANSWERED));
+                        assertThat(entry.items().getFirst().change().kind()).isEqualTo(Change.Kind.UNANSWERED));
     }
 
     @Test
@@ -88,20 +83,17 @@ class JournaledKeysTest {
         RawRequest delete = RawRequest.ofKey("DELETE", "/d").query("recursive", "true");
         keys.run(
                 delete,
-                _ ->
-                        answered(
-                                200,
-                                "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
-                                        + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}"));
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.UNREAD));
+                _ -> answered(
+                        200,
+                        "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
+                                + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}"));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.UNREAD));
         assertThat(cluster.paths()).isEmpty();
     }
 
     private static RunResult answered(int status, String body) {
         return new RunResult.Answered(
-                new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body),
-                Duration.ZERO);
+                new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body), Duration.ZERO);
     }
 
     @Test
@@ -123,10 +115,9 @@ class JournaledKeysTest {
     void aRequestThatRemovesADirectoryIsKnownForAllThatWasInIt() {
         keys.run(
                 RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
-                _ ->
-                        answered(
-                                200,
-                                "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}"));
+                _ -> answered(
+                        200,
+                        "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}"));
         assertThat(own.activity("/d/k", 9)).contains(TaskLabel.Activity.REQUEST);
         assertThat(own.activity("/dk", 9)).isEmpty();
     }
@@ -136,8 +127,7 @@ class JournaledKeysTest {
         String nothing = "{\"header\":{\"revision\":\"7\"},\"succeeded\":true}";
         String one = "{\"header\":{\"revision\":\"8\"},\"responses\":[{\"response_put\":{}}]}";
         for (String answer : List.of(nothing, one)) {
-            RawRequest transaction =
-                    RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
+            RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
             keys.run(transaction, _ -> answered(200, answer));
         }
         assertThat(own.activity("/k", 7)).as("someone else's").isEmpty();
@@ -183,16 +173,14 @@ class JournaledKeysTest {
         cluster.put("/k", "theirs");
         TaskReport report = undo();
         assertThat(report.doneCount()).isZero();
-        assertThat(report.failures())
-                .singleElement()
-                .isInstanceOfSatisfying(
-                        TaskFailure.Changed.class,
-                        changed -> {
-                            assertThat(changed.wanted().flatMap(KeyNode::value)).contains("1");
-                            assertThat(changed.now().flatMap(KeyNode::value)).contains("theirs");
-                        });
+        assertThat(report.failures()).singleElement().isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
+            assertThat(changed.wanted().flatMap(KeyNode::value)).contains("1");
+            assertThat(changed.now().flatMap(KeyNode::value)).contains("theirs");
+        });
         assertThat(cluster.value("/k")).contains("theirs");
-        assertThat(keeper.journal().nextUndo()).as("the next undo takes another").isEmpty();
+        assertThat(keeper.journal().nextUndo())
+                .as("the next undo takes another")
+                .isEmpty();
     }
 
     @Test
@@ -235,9 +223,9 @@ class JournaledKeysTest {
         }
         keys.write(new Write.DeleteTree("/d"));
         assertThat(cluster.paths()).isEmpty();
-        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number())).isFalse();
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.TOO_LARGE));
+        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
+                .isFalse();
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.TOO_LARGE));
     }
 
     @Test
@@ -273,8 +261,7 @@ class JournaledKeysTest {
         assertThat(undo().isAllDone()).as("somebody has renewed it").isTrue();
         assertThat(cluster.takeWrites().getLast())
                 .isInstanceOfSatisfying(
-                        Write.Swap.class,
-                        swap -> assertThat(swap.ttl()).isInstanceOf(Ttl.Unchanged.class));
+                        Write.Swap.class, swap -> assertThat(swap.ttl()).isInstanceOf(Ttl.Unchanged.class));
     }
 
     @Test
@@ -282,8 +269,7 @@ class JournaledKeysTest {
         keys.create("/k", "1", new Ttl.Seconds(60));
         keys.write(new Write.DeleteIf("/k", Condition.prevIndex(index("/k"))));
         now = NOON.plusSeconds(60);
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.EXPIRED));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.EXPIRED));
     }
 
     @Test
@@ -309,8 +295,7 @@ class JournaledKeysTest {
         assertThat(keeper.journal().entries()).isEmpty();
         cluster.answerNextWrite(new WriteResult.Unknown("x"));
         keys.save("/k", "1", Ttl.NONE, 7);
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.OUTCOME_UNKNOWN));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.OUTCOME_UNKNOWN));
     }
 
     @Test
@@ -375,18 +360,15 @@ class JournaledKeysTest {
         both.create("/a", "1", Ttl.NONE);
         both.create("/b", "2", Ttl.NONE);
         JournalEntry entry = keeper.journal().entries().getFirst();
-        TaskReport report =
-                new UndoRun(keys, entry, Direction.UNDO)
-                        .run(
-                                new Job.Monitor() {
-                                    @Override
-                                    public boolean isCancelled() {
-                                        return cluster.value("/b").isEmpty();
-                                    }
+        TaskReport report = new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return cluster.value("/b").isEmpty();
+            }
 
-                                    @Override
-                                    public void progress(int doneCount, int totalCount) {}
-                                });
+            @Override
+            public void progress(int doneCount, int totalCount) {}
+        });
         assertThat(report).isEqualTo(new TaskReport(1, 2, List.of(), TaskReport.End.CANCELLED));
         assertThat(cluster.paths()).containsExactly("/a");
     }
@@ -398,8 +380,7 @@ class JournaledKeysTest {
         move.create("/b", "1", Ttl.NONE);
         cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
         move.write(new Write.Delete("/a"));
-        assertThat(undo().failures())
-                .contains(new TaskFailure.Impossible("/b", UndoRefusal.ONLY_COPY));
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible("/b", UndoRefusal.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }
 

@@ -10,9 +10,7 @@ class RealEtcdV3WritesIT extends V3WritesIT {
 
     @Override
     OneMember startMember(Path folder) throws IOException {
-        assumeTrue(
-                OneMember.isEtcdInstalled(),
-                "the real etcd is not installed (Debian: etcd-server)");
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         return OneMember.ofEtcdWithoutV2(folder);
     }
 }

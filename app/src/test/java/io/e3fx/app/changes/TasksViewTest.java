@@ -22,9 +22,7 @@ import org.testfx.framework.junit5.Start;
 class TasksViewTest {
 
     private final TasksViewModel model =
-            new TasksViewModel(
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    () -> Instant.EPOCH);
+            new TasksViewModel(new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
     private TasksView view;
 
     @Start

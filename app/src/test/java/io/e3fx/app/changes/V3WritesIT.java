@@ -54,16 +54,15 @@ abstract class V3WritesIT {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
     private static final InstantSource CLOCK = InstantSource.system();
-    private static final Job.Monitor MONITOR =
-            new Job.Monitor() {
-                @Override
-                public boolean isCancelled() {
-                    return false;
-                }
+    private static final Job.Monitor MONITOR = new Job.Monitor() {
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
 
-                @Override
-                public void progress(int doneCount, int totalCount) {}
-            };
+        @Override
+        public void progress(int doneCount, int totalCount) {}
+    };
 
     private OneMember member;
     private CuttableProxy proxy;
@@ -80,8 +79,7 @@ abstract class V3WritesIT {
         member.awaitServing();
         proxy = new CuttableProxy();
         proxy.connect(member.port());
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
         session = new Session(access, _ -> {}, _ -> {}, _ -> {}, CLOCK);
         other = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
         curl = new V3Curl(member.url(), List.of());
@@ -101,14 +99,8 @@ abstract class V3WritesIT {
         proxy.dropResponseIf(() -> false);
         curl.ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
         JournalLimits limits = JournalLimits.defaults();
-        keys =
-                new JournaledKeys(
-                        session.keys(),
-                        new JournalKeeper(limits, () -> {}),
-                        limits,
-                        CLOCK,
-                        _ -> {},
-                        new OwnWrites());
+        keys = new JournaledKeys(
+                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
     }
 
     @Test
@@ -124,8 +116,7 @@ abstract class V3WritesIT {
     void aRejectedWriteRevokesTheNewLease() throws Exception {
         curl.put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create("/a", "v", new Ttl.Seconds(600)))
-                .isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.create("/a", "v", new Ttl.Seconds(600))).isInstanceOf(WriteResult.NotDone.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
 
@@ -152,8 +143,7 @@ abstract class V3WritesIT {
     @Test
     void undoOfAnEditOrOfATtlChangeKeepsTheLease() throws Exception {
         long lease = putLeased("/a");
-        for (Ttl ttl :
-                List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
+        for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
             keys.save("/a", "edited", ttl, read("/a").modifiedIndex());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
             assertThat(curl.get("/a")).isEqualTo("v");
@@ -176,9 +166,7 @@ abstract class V3WritesIT {
         curl.put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
         curl.put("/a", "theirs");
-        assertThat(take(Direction.UNDO).failures())
-                .extracting(TaskFailure::key)
-                .containsExactly("/a", "/b");
+        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly("/a", "/b");
         assertThat(curl.get("/b")).isEqualTo("only copy");
     }
 
@@ -187,10 +175,11 @@ abstract class V3WritesIT {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey("/b/1").orElseThrow().keys())
-                .containsExactly("/b/1", "/b/2", "/b/3");
+        assertThat(other.leases().ofKey("/b/1").orElseThrow().keys()).containsExactly("/b/1", "/b/2", "/b/3");
         assertThat(other.leases().ofKey("/b/4").orElseThrow().keys()).containsExactly("/b/4");
-        assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain()).as("skips the preview").isFalse();
+        assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain())
+                .as("skips the preview")
+                .isFalse();
     }
 
     @Test
@@ -205,8 +194,7 @@ abstract class V3WritesIT {
     void anUnguardedDirectoryDeleteIsNotSentTwice() {
         curl.put("/d/old", "v");
         loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeleteTree("/d")))
-                .isInstanceOf(WriteResult.Unknown.class);
+        assertThat(task(Activity.DELETE).write(new Write.DeleteTree("/d"))).isInstanceOf(WriteResult.Unknown.class);
         assertThat(curl.get("/d/new")).isEqualTo("v");
     }
 
@@ -243,16 +231,12 @@ abstract class V3WritesIT {
         other.leases().revoke(putLeased("/restored/revoked"));
         other.write(new Write.Delete("/restored/alive"));
         var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted("/restored");
-        List<TransferPlan.Item> items =
-                deleted.changes().stream()
-                        .map(event -> event.prevNode().orElseThrow())
-                        .map(key ->
-                                new TransferPlan.Item(
-                                        key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
-                        .toList();
-        assertThat(
-                        run(new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of()))
-                                .isAllDone())
+        List<TransferPlan.Item> items = deleted.changes().stream()
+                .map(event -> event.prevNode().orElseThrow())
+                .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
+                .toList();
+        assertThat(run(new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of()))
+                        .isAllDone())
                 .isTrue();
         assertThat(keysOf(alive)).containsExactly("/restored/alive");
         assertThat(read("/restored/revoked").expires()).isFalse();
@@ -263,7 +247,8 @@ abstract class V3WritesIT {
         curl.put("/a/one", "1");
         curl.put("/a/sub/two", "2");
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
-        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number())).isTrue();
+        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
+                .isTrue();
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
         assertThat(curl.get("/a/sub/two")).isEqualTo("2");
@@ -323,8 +308,7 @@ abstract class V3WritesIT {
 
     private TransferPlan plan(Kind kind, String source, String target) {
         var result =
-                new TransferSurvey(keys, LIMITS, CLOCK)
-                        .survey(Transfer.to(kind, source, target), () -> false, _ -> {});
+                new TransferSurvey(keys, LIMITS, CLOCK).survey(Transfer.to(kind, source, target), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 
@@ -334,7 +318,6 @@ abstract class V3WritesIT {
     }
 
     private TaskReport take(Direction direction) {
-        return new UndoRun(keys, keys.keeper().journal().entries().getLast(), direction)
-                .run(MONITOR);
+        return new UndoRun(keys, keys.keeper().journal().entries().getLast(), direction).run(MONITOR);
     }
 }

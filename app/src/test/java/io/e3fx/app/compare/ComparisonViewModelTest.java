@@ -24,8 +24,7 @@ class ComparisonViewModelTest {
         work.removeFirst().run();
         assertThat(model.stateProperty().get()).isEqualTo(new State.Working());
         work.removeFirst().run();
-        assertThat(model.stateProperty().get())
-                .isEqualTo(new State.Ready(Difference.between("a", "c")));
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Ready(Difference.between("a", "c")));
     }
 
     @Test

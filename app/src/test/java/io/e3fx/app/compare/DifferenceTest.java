@@ -13,13 +13,11 @@ class DifferenceTest {
 
     @Test
     void aDifferenceShowsTheChangeWithItsSurroundings() {
-        Difference difference =
-                Difference.between("1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nX\n6\n7\n8\n9");
+        Difference difference = Difference.between("1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nX\n6\n7\n8\n9");
         assertThat(difference.rows().stream().map(DifferenceTest::shown))
-                .isEqualTo(
-                        List.of(
-                                " 1 1 1", " 2 2 2", " 3 3 3", " 4 4 4", "- 5 _ 5", "+ _ 5 X",
-                                " 6 6 6", " 7 7 7", " 8 8 8", "- 9 _ 9", "+ _ 9 9", "+no end"));
+                .isEqualTo(List.of(
+                        " 1 1 1", " 2 2 2", " 3 3 3", " 4 4 4", "- 5 _ 5", "+ _ 5 X", " 6 6 6", " 7 7 7", " 8 8 8",
+                        "- 9 _ 9", "+ _ 9 9", "+no end"));
         assertThat(difference.addedCount()).isEqualTo(2);
         assertThat(Difference.between("a", "a").isNone()).isTrue();
     }
@@ -45,14 +43,12 @@ class DifferenceTest {
     void changedWordsAreMarked() {
         assertThat(Marks.between("\"port\": 5432,", "\"port\": 5433,"))
                 .isEqualTo(new Marks(List.of(new Span(8, 12)), List.of(new Span(8, 12))));
-        assertThat(Marks.between("a b", "a new b"))
-                .isEqualTo(new Marks(List.of(), List.of(new Span(1, 5))));
+        assertThat(Marks.between("a b", "a new b")).isEqualTo(new Marks(List.of(), List.of(new Span(1, 5))));
     }
 
     @Test
     void linesThatHaveLittleInCommonAreNotMarked() {
-        assertThat(Marks.between("one line", "quite another thing"))
-                .isEqualTo(new Marks(List.of(), List.of()));
+        assertThat(Marks.between("one line", "quite another thing")).isEqualTo(new Marks(List.of(), List.of()));
         String longer = "word ".repeat(1_000);
         assertThat(Marks.between(longer, longer + "x")).isEqualTo(new Marks(List.of(), List.of()));
     }
@@ -70,11 +66,10 @@ class DifferenceTest {
         for (int line = 0; line < 50_000; line++) {
             before.append("line ").append(line % 2 == 0 ? line : 1).append('\n');
         }
-        String after =
-                before.toString()
-                        .replace("line 4\n", "changed\n")
-                        .replace("line 30000\n", "line 30000\nnew\n")
-                        .replace("line 49998\n", "");
+        String after = before.toString()
+                .replace("line 4\n", "changed\n")
+                .replace("line 30000\n", "line 30000\nnew\n")
+                .replace("line 49998\n", "");
         Difference difference = Difference.between(before.toString(), after);
         assertThat(difference.addedCount()).isEqualTo(2);
         assertThat(difference.removedCount()).isEqualTo(2);
@@ -106,7 +101,9 @@ class DifferenceTest {
     }
 
     private static List<String> lines(Random random, int count) {
-        return IntStream.range(0, count).mapToObj(_ -> random.nextInt(4_000) + "\n").toList();
+        return IntStream.range(0, count)
+                .mapToObj(_ -> random.nextInt(4_000) + "\n")
+                .toList();
     }
 
     @Test
@@ -120,20 +117,19 @@ class DifferenceTest {
     private static String shown(Difference.Row row) {
         return switch (row) {
             case Difference.Row.Line line ->
-                    switch (line.sign()) {
-                                case SAME -> " ";
-                                case ADDED -> "+ ";
-                                case REMOVED -> "- ";
-                            }
-                            + (line.oldLine().isPresent() ? line.oldLine().getAsInt() : "_")
-                            + " "
-                            + (line.newLine().isPresent() ? line.newLine().getAsInt() : "_")
-                            + " "
-                            + line.text();
+                switch (line.sign()) {
+                            case SAME -> " ";
+                            case ADDED -> "+ ";
+                            case REMOVED -> "- ";
+                        }
+                        + (line.oldLine().isPresent() ? line.oldLine().getAsInt() : "_")
+                        + " "
+                        + (line.newLine().isPresent() ? line.newLine().getAsInt() : "_")
+                        + " "
+                        + line.text();
             case Difference.Row.Rest rest -> "rest " + rest.lineCount();
             case Difference.Row.Gap gap -> "gap " + gap.lineCount();
-            case Difference.Row.NoEnd noEnd ->
-                    (noEnd.sign() == Difference.Sign.ADDED ? "+" : "-") + "no end";
+            case Difference.Row.NoEnd noEnd -> (noEnd.sign() == Difference.Sign.ADDED ? "+" : "-") + "no end";
         };
     }
 }

@@ -29,8 +29,7 @@ class MergeTest {
     @Test
     void differentChangesOfALineAreAConflict() {
         Merge merge = Merge.of(BASE, "a\nb\nmine\nd\ne\n", "a\nb\ntheirs\nd\ne\nf\n");
-        assertThat(merge.conflicts())
-                .isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n")));
+        assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n")));
         assertThat(merge.result(Choice.MINE)).isEqualTo("a\nb\nmine\nd\ne\nf\n");
         assertThat(merge.result(Choice.THEIRS)).isEqualTo("a\nb\ntheirs\nd\ne\nf\n");
         assertThat(merge.result(Choice.BOTH)).isEqualTo("a\nb\nmine\ntheirs\nd\ne\nf\n");

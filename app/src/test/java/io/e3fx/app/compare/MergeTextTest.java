@@ -11,11 +11,7 @@ import org.junit.jupiter.api.Test;
 class MergeTextTest {
 
     private final MergeText two =
-            MergeText.of(
-                    Merge.of(
-                            "a\nb\nc\nd\ne\n",
-                            "mine a\nb\nc\nd\nmine e\n",
-                            "their a\nb\nC\nd\ntheir e\n"));
+            MergeText.of(Merge.of("a\nb\nc\nd\ne\n", "mine a\nb\nc\nd\nmine e\n", "their a\nb\nC\nd\ntheir e\n"));
 
     @Test
     void whatIsNotSettledIsAsItWasAndTheRestIsMerged() {
@@ -50,8 +46,7 @@ class MergeTextTest {
 
     @Test
     void allThatIsOpenIsChosenAtOnce() {
-        assertThat(two.choose(0, Answer.THEIRS).chooseOpen(Answer.MINE).text())
-                .isEqualTo("their a\nb\nC\nd\nmine e\n");
+        assertThat(two.choose(0, Answer.THEIRS).chooseOpen(Answer.MINE).text()).isEqualTo("their a\nb\nC\nd\nmine e\n");
     }
 
     @Test
@@ -101,10 +96,8 @@ class MergeTextTest {
         for (int round = 0; round < 300; round++) {
             Merge merge = Merge.of(lines(random), lines(random), lines(random));
             MergeText text = MergeText.of(merge);
-            assertThat(text.chooseOpen(Answer.MINE).text())
-                    .isEqualTo(merge.result(Merge.Choice.MINE));
-            assertThat(text.chooseOpen(Answer.THEIRS).text())
-                    .isEqualTo(merge.result(Merge.Choice.THEIRS));
+            assertThat(text.chooseOpen(Answer.MINE).text()).isEqualTo(merge.result(Merge.Choice.MINE));
+            assertThat(text.chooseOpen(Answer.THEIRS).text()).isEqualTo(merge.result(Merge.Choice.THEIRS));
         }
     }
 

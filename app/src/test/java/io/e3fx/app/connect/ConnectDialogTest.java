@@ -54,24 +54,23 @@ class ConnectDialogTest {
         stage.setScene(new Scene(new StackPane(), 800, 600));
         stage.show();
         Texts texts = Texts.load();
-        dialog =
-                new ConnectDialog(
-                        stage,
-                        new Background(executor, FxMailbox.onPulse()),
-                        InstantSource.system(),
-                        texts,
-                        new ProblemTexts(texts::get),
-                        new ConnectDialog.Actions() {
-                            @Override
-                            public void open(ClusterAccess access, Connection connection) {
-                                opened.add(access);
-                            }
+        dialog = new ConnectDialog(
+                stage,
+                new Background(executor, FxMailbox.onPulse()),
+                InstantSource.system(),
+                texts,
+                new ProblemTexts(texts::get),
+                new ConnectDialog.Actions() {
+                    @Override
+                    public void open(ClusterAccess access, Connection connection) {
+                        opened.add(access);
+                    }
 
-                            @Override
-                            public void save(Connection connection) {
-                                saved.add(connection);
-                            }
-                        });
+                    @Override
+                    public void save(Connection connection) {
+                        saved.add(connection);
+                    }
+                });
     }
 
     @AfterEach
@@ -88,8 +87,7 @@ class ConnectDialogTest {
         }
         robot.interact(() -> dialog.showAndCheck("127.0.0.1:" + port));
         await(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
-        assertThat(robot.lookup("#check-TCP").query().getAccessibleText())
-                .contains("failed", "127.0.0.1:" + port);
+        assertThat(robot.lookup("#check-TCP").query().getAccessibleText()).contains("failed", "127.0.0.1:" + port);
         assertThat(robot.lookup("#check-VERSION").query().getStyleClass()).contains("step-waiting");
         assertThat(robot.lookup("#check-anyway").query().isVisible()).isFalse();
         assertThat(opened).isEmpty();
@@ -143,24 +141,22 @@ class ConnectDialogTest {
             robot.lookup("#connection-save").queryButton().fire();
         });
         assertThat(saved)
-                .containsExactly(
-                        new Connection(
-                                "orders",
-                                "shop",
-                                Connection.Kind.PRODUCTION,
-                                Connection.Colour.NONE,
-                                Optional.empty(),
-                                Connection.Secrets.ASKED,
-                                new ConnectForm(
-                                        "https://a:2379",
-                                        "root",
-                                        "",
-                                        new ConnectForm.Files(
-                                                "/pki/ca.crt", "", "", "", TlsFiles.Check.ON),
-                                        "",
-                                        "",
-                                        Set.of(WriteCaution.PRODUCTION),
-                                        '/')));
+                .containsExactly(new Connection(
+                        "orders",
+                        "shop",
+                        Connection.Kind.PRODUCTION,
+                        Connection.Colour.NONE,
+                        Optional.empty(),
+                        Connection.Secrets.ASKED,
+                        new ConnectForm(
+                                "https://a:2379",
+                                "root",
+                                "",
+                                new ConnectForm.Files("/pki/ca.crt", "", "", "", TlsFiles.Check.ON),
+                                "",
+                                "",
+                                Set.of(WriteCaution.PRODUCTION),
+                                '/')));
     }
 
     @Test
@@ -193,28 +189,23 @@ class ConnectDialogTest {
 
     @Test
     void aClusterThatNeedsAUserCanBeOpenedAllTheSame(FxRobot robot) throws Exception {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    byte[] body =
-                            "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}".getBytes();
-                    boolean isVersion = exchange.getRequestURI().getPath().equals("/version");
-                    exchange.getResponseHeaders().add("Content-Type", "application/json");
-                    exchange.sendResponseHeaders(
-                            isVersion ? 200 : 401, isVersion ? body.length : -1);
-                    if (isVersion) {
-                        exchange.getResponseBody().write(body);
-                    }
-                    exchange.close();
-                });
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}".getBytes();
+            boolean isVersion = exchange.getRequestURI().getPath().equals("/version");
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(isVersion ? 200 : 401, isVersion ? body.length : -1);
+            if (isVersion) {
+                exchange.getResponseBody().write(body);
+            }
+            exchange.close();
+        });
         server.start();
-        Endpoint endpoint = Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
+        Endpoint endpoint =
+                Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
         try {
             robot.interact(() -> dialog.showAndCheck(endpoint.toString()));
-            await(() ->
-                    robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
+            await(() -> robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
             await(() -> robot.lookup("#check-anyway").query().isVisible());
             robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());
             await(() -> !opened.isEmpty());
@@ -235,8 +226,7 @@ class ConnectDialogTest {
     }
 
     private static void await(java.util.concurrent.Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                8, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
+        WaitForAsyncUtils.waitFor(8, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
         WaitForAsyncUtils.waitForFxEvents();
     }
 }

@@ -17,23 +17,21 @@ class ConnectFormTest {
     @Test
     void anAddressAloneIsEnough() throws Exception {
         ClusterAccess access = ConnectForm.of("10.0.0.7:2379, https://b:1").access();
-        assertThat(access.endpoints())
-                .isEqualTo(Endpoint.parseList("http://10.0.0.7:2379,https://b:1"));
+        assertThat(access.endpoints()).isEqualTo(Endpoint.parseList("http://10.0.0.7:2379,https://b:1"));
     }
 
     @Test
     void aUserAMappingAndADirectoryToStartAtGoAlong() throws Exception {
-        ClusterAccess access =
-                new ConnectForm(
-                                "h:1",
-                                " ada ",
-                                "s3cret",
-                                ConnectForm.Files.none(),
-                                "http://10.0.0.1:2379 = http://127.0.0.1:12379\n\n http://b:1=http://c:2",
-                                " app//team/ ",
-                                Set.of(WriteCaution.READ_ONLY),
-                                '/')
-                        .access();
+        ClusterAccess access = new ConnectForm(
+                        "h:1",
+                        " ada ",
+                        "s3cret",
+                        ConnectForm.Files.none(),
+                        "http://10.0.0.1:2379 = http://127.0.0.1:12379\n\n http://b:1=http://c:2",
+                        " app//team/ ",
+                        Set.of(WriteCaution.READ_ONLY),
+                        '/')
+                .access();
         assertThat(access.credentials())
                 .hasValueSatisfying(u -> assertThat(u.user()).isEqualTo("ada"));
         assertThat(access.start()).isEqualTo("/app/team");
@@ -42,48 +40,29 @@ class ConnectFormTest {
         assertThat(ConnectForm.of("h:1").access().start()).isEqualTo("/");
         assertThat(access.addresses().reachable())
                 .hasSize(2)
-                .containsEntry(
-                        Endpoint.parse("http://10.0.0.1:2379"),
-                        Endpoint.parse("http://127.0.0.1:12379"));
+                .containsEntry(Endpoint.parse("http://10.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:12379"));
         assertThat(ConnectForm.lines(access.addresses().reachable()).lines()).hasSize(2);
         assertThat(access.toString()).doesNotContain("s3cret");
     }
 
     @Test
     void whatSeparatesNamesHoldsForTheStartAndForWhatIsTypedLater() throws Exception {
-        ClusterAccess access =
-                new ConnectForm(
-                                "h:1",
-                                "",
-                                "",
-                                ConnectForm.Files.none(),
-                                "",
-                                " app:team: ",
-                                Set.of(),
-                                ':')
-                        .access()
-                        .with(ApiVersion.V3);
+        ClusterAccess access = new ConnectForm(
+                        "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
+                .access()
+                .with(ApiVersion.V3);
         assertThat(access.start()).isEqualTo(KeyNames.path("app:team", ':'));
         assertThat(access.title()).isEqualTo("h:1/app/team v3");
         assertThat(access.path("app:team")).isEqualTo(access.start());
         assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo("/");
         assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo("/a:b/c");
-        assertThat(access.identity()).isNotEqualTo(ConnectForm.of("h:1").access().identity());
+        assertThat(access.identity())
+                .isNotEqualTo(ConnectForm.of("h:1").access().identity());
     }
 
     @Test
     void noTextOfAFormShowsThePassword() {
-        assertThat(
-                        new ConnectForm(
-                                        "h:1",
-                                        "ada",
-                                        "s3cret",
-                                        ConnectForm.Files.none(),
-                                        "",
-                                        "",
-                                        Set.of(),
-                                        '/')
-                                .toString())
+        assertThat(new ConnectForm("h:1", "ada", "s3cret", ConnectForm.Files.none(), "", "", Set.of(), '/').toString())
                 .doesNotContain("s3cret");
     }
 
@@ -120,8 +99,7 @@ class ConnectFormTest {
                 new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "a b", "", Set.of(), '/'),
                 ConnectForm.Field.MAPPING);
         wrong(
-                new ConnectForm(
-                        "h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/'),
+                new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/'),
                 ConnectForm.Field.MAPPING);
     }
 

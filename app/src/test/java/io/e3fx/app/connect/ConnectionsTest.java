@@ -16,8 +16,7 @@ class ConnectionsTest {
     @Test
     void aConnectionThatWasRenamedStaysAtItsPlace() {
         Connection renamed = A.named("c");
-        assertThat(Connections.with(List.of(A, B), Optional.of("a"), renamed))
-                .containsExactly(renamed, B);
+        assertThat(Connections.with(List.of(A, B), Optional.of("a"), renamed)).containsExactly(renamed, B);
     }
 
     @Test
@@ -30,14 +29,12 @@ class ConnectionsTest {
     @Test
     void whatIsTakenOverPutsNothingInThePlaceOfAnother() {
         Connection other = connection("a", "http://other:1");
-        assertThat(Connections.join(List.of(A, B), List.of(B, other)))
-                .containsExactly(A, B, other.named("a 2"));
+        assertThat(Connections.join(List.of(A, B), List.of(B, other))).containsExactly(A, B, other.named("a 2"));
     }
 
     @Test
     void aFileIsReadAsItWasWritten() throws IOException {
-        assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(A, B))))
-                .containsExactly(A, B);
+        assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(A, B)))).containsExactly(A, B);
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of()))).isEmpty();
         assertThatThrownBy(() -> ConnectionsJson.parse("{}")).isInstanceOf(IOException.class);
     }

@@ -22,31 +22,30 @@ class KeychainPasswordsIT {
     private static final String SESSION =
             "printf x | gnome-keyring-daemon --unlock --components=secrets >&2 && \"$@\" keep && \"$@\"";
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     @Test
     @Timeout(60)
     void aPasswordIsThereAgainAfterARestart() throws IOException, InterruptedException {
         assumeTrue(Files.exists(KEYCHAIN), "GNOME's keychain is not installed (gnome-keyring)");
-        ProcessBuilder session =
-                new ProcessBuilder(
-                                "dbus-run-session",
-                                "--",
-                                "sh",
-                                "-c",
-                                SESSION,
-                                "sh",
-                                System.getProperty("java.home") + "/bin/java",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                KeychainPasswordsIT.class.getName())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD);
+        ProcessBuilder session = new ProcessBuilder(
+                        "dbus-run-session",
+                        "--",
+                        "sh",
+                        "-c",
+                        SESSION,
+                        "sh",
+                        System.getProperty("java.home") + "/bin/java",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        KeychainPasswordsIT.class.getName())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
         session.environment().put("XDG_DATA_HOME", home.toString());
         session.environment().put("XDG_RUNTIME_DIR", home.toString());
         Process process = session.start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
         assertThat(printed).isEqualTo(PASSWORD);
     }
@@ -63,13 +62,6 @@ class KeychainPasswordsIT {
 
     private static ConnectForm form(String password) {
         return new ConnectForm(
-                "https://10.0.0.1:2379",
-                "ann",
-                password,
-                ConnectForm.Files.none(),
-                "",
-                "",
-                Set.of(),
-                '/');
+                "https://10.0.0.1:2379", "ann", password, ConnectForm.Files.none(), "", "", Set.of(), '/');
     }
 }

@@ -30,42 +30,26 @@ class DetailsViewTest implements EditorActions {
     private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:2379");
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final EditorViewModel model =
-            new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
 
     /** As wide as the details are at first in the smallest window. */
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load().variant("v3");
-        TtlPane ttl =
-                new TtlPane(
-                        new TtlViewModel(
-                                keys,
-                                background,
-                                () -> Instant.EPOCH,
-                                () -> {},
-                                (_, change) -> change.run()),
-                        texts,
-                        new ProblemTexts(texts::get),
-                        () -> Instant.EPOCH);
+        TtlPane ttl = new TtlPane(
+                new TtlViewModel(keys, background, () -> Instant.EPOCH, () -> {}, (_, change) -> change.run()),
+                texts,
+                new ProblemTexts(texts::get),
+                () -> Instant.EPOCH);
         ClusterAccess access = ClusterAccess.of(List.of(MEMBER)).with(ApiVersion.V3);
-        DetailsView view =
-                new DetailsView(
-                        model,
-                        this,
-                        texts,
-                        ttl,
-                        ApiVersion.V3,
-                        () -> RequestText.to(access, MEMBER),
-                        background.mailbox());
+        DetailsView view = new DetailsView(
+                model, this, texts, ttl, ApiVersion.V3, () -> RequestText.to(access, MEMBER), background.mailbox());
         Scene scene = new Scene(view, 190, 700);
         scene.getStylesheets()
-                .add(
-                        DetailsViewTest.class
-                                .getResource("/io/e3fx/app/shell/app.css")
-                                .toExternalForm());
+                .add(DetailsViewTest.class
+                        .getResource("/io/e3fx/app/shell/app.css")
+                        .toExternalForm());
         stage.setScene(scene);
         stage.show();
     }
@@ -77,9 +61,7 @@ class DetailsViewTest implements EditorActions {
         robot.interact(() -> model.choose(java.util.Optional.of("/k")));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
-        robot.interact(() ->
-                assertThat(LayoutCheck.problemsOfAllWindows())
-                        .noneMatch(one -> one.startsWith("cut")));
+        robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
     }
 
     @Override

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DraftFilesTest {
 
-    private static final Draft DRAFT =
-            new Draft(key("/a/b", "old", 5), "new \u00e9\r\n\uD800\u0000");
+    private static final Draft DRAFT = new Draft(key("/a/b", "old", 5), "new \u00e9\r\n\uD800\u0000");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aDraftComesBackAsItWas() throws IOException {
@@ -35,17 +35,16 @@ class DraftFilesTest {
 
     @Test
     void aDraftKeepsTheLeaseOfItsKey() throws IOException {
-        KeyNode leased =
-                new KeyNode(
-                        "/a",
-                        Optional.of("old"),
-                        false,
-                        Optional.of(Instant.EPOCH),
-                        Optional.empty(),
-                        List.of(),
-                        5,
-                        5,
-                        Long.MIN_VALUE + 1);
+        KeyNode leased = new KeyNode(
+                "/a",
+                Optional.of("old"),
+                false,
+                Optional.of(Instant.EPOCH),
+                Optional.empty(),
+                List.of(),
+                5,
+                5,
+                Long.MIN_VALUE + 1);
         Draft draft = new Draft(leased, "new");
         files().save(draft);
         assertThat(files().load().drafts()).containsExactly(draft);
@@ -81,8 +80,7 @@ class DraftFilesTest {
 
     @Test
     void theDraftOfAKeyThatExpiresIsForgottenToo() throws IOException {
-        Draft draft =
-                new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), "x");
+        Draft draft = new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), "x");
         files().save(draft);
         files().remove(draft);
         assertThat(files().load().drafts()).isEmpty();
@@ -123,9 +121,7 @@ class DraftFilesTest {
                 DRAFT.base(),
                 DRAFT.text(),
                 Optional.of(
-                        new UnfinishedMerge(
-                                key("/a/b", "theirs \u00e9", 6),
-                                MergeProgress.parse(merged, conflicts))));
+                        new UnfinishedMerge(key("/a/b", "theirs \u00e9", 6), MergeProgress.parse(merged, conflicts))));
     }
 
     private DraftFiles files() {

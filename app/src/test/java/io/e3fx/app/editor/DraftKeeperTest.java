@@ -25,30 +25,29 @@ import org.junit.jupiter.api.io.TempDir;
 class DraftKeeperTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
     private final List<List<String>> restored = new ArrayList<>();
     private final List<Drafts.Trouble> troubles = new CopyOnWriteArrayList<>();
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
-    private final Drafts.Listener listener =
-            new Drafts.Listener() {
-                @Override
-                public void restored(List<String> drafts) {
-                    restored.add(drafts);
-                }
+    private final Drafts.Listener listener = new Drafts.Listener() {
+        @Override
+        public void restored(List<String> drafts) {
+            restored.add(drafts);
+        }
 
-                @Override
-                public void damaged(int count) {
-                    throw new AssertionError("damaged: " + count);
-                }
+        @Override
+        public void damaged(int count) {
+            throw new AssertionError("damaged: " + count);
+        }
 
-                @Override
-                public void warn(Drafts.Trouble trouble) {
-                    troubles.add(trouble);
-                }
-            };
+        @Override
+        public void warn(Drafts.Trouble trouble) {
+            troubles.add(trouble);
+        }
+    };
 
     @Test
     void aDraftIsThereAgainWhenTheClusterIsOpenedAgain() {
@@ -78,9 +77,7 @@ class DraftKeeperTest {
         assertThat(second.stateProperty().get())
                 .isInstanceOfSatisfying(
                         EditState.Editing.class,
-                        editing ->
-                                assertThat(editing.theirs())
-                                        .isInstanceOf(EditState.Theirs.Changed.class));
+                        editing -> assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class));
     }
 
     @Test
@@ -133,9 +130,7 @@ class DraftKeeperTest {
         editor.edit();
         assertThat(editor.stateProperty().get())
                 .isEqualTo(
-                        new EditState.Viewing(
-                                keys.node("/one more").orElseThrow(),
-                                EditState.Remark.TOO_MANY_DRAFTS));
+                        new EditState.Viewing(keys.node("/one more").orElseThrow(), EditState.Remark.TOO_MANY_DRAFTS));
         editor.choose(Optional.of("/k7"));
         editor.save();
         editor.choose(Optional.of("/one more"));
@@ -147,8 +142,7 @@ class DraftKeeperTest {
     void aDiskThatDoesNotTakeADraftIsTriedAgainAndThatIsSaidOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
         EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
-        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50))
-                .join("one", editor, listener);
+        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(troubles).hasSize(1).first().isInstanceOf(Drafts.Trouble.NotWritten.class);
@@ -205,8 +199,7 @@ class DraftKeeperTest {
     }
 
     private EditState elsewhere() {
-        return new EditState.Viewing(
-                keys.node("/k").orElseThrow(), EditState.Remark.DRAFT_ELSEWHERE);
+        return new EditState.Viewing(keys.node("/k").orElseThrow(), EditState.Remark.DRAFT_ELSEWHERE);
     }
 
     private EditorViewModel join(Drafts drafts) {

@@ -27,9 +27,7 @@ class EditStateTest {
     private static final Problem PROBLEM = new Problem.Unreachable("nobody");
 
     private final EditState viewing =
-            EditState.initial()
-                    .next(new Input.Chosen(Optional.of("/k")))
-                    .next(new Input.Read(BASE));
+            EditState.initial().next(new Input.Chosen(Optional.of("/k"))).next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed("mine"));
     private final EditState saving = typed.next(new Input.Save());
 
@@ -70,8 +68,7 @@ class EditStateTest {
     @Test
     void aChangeThatOvertookTheAnswerIsShownInstead() {
         EditState overtaken = saving.next(new Input.ServerChanged(NEWER));
-        assertThat(overtaken.next(new Input.Saved(key("/k", "mine", 6))))
-                .isEqualTo(new EditState.Viewing(NEWER));
+        assertThat(overtaken.next(new Input.Saved(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
@@ -79,26 +76,19 @@ class EditStateTest {
         EditState comparing = saving.next(new Input.Refused());
         assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, "mine"));
         assertThat(comparing.next(new Input.Read(NEWER)))
-                .isEqualTo(
-                        new Editing(BASE, "mine", new Theirs.Changed(NEWER), new Note.Conflict()));
+                .isEqualTo(new Editing(BASE, "mine", new Theirs.Changed(NEWER), new Note.Conflict()));
     }
 
     @Test
     void aConflictWithARemovalKeepsMine() {
         assertThat(saving.next(new Input.Refused()).next(new Input.NotThere("/k")))
-                .isEqualTo(
-                        new Editing(
-                                BASE,
-                                "mine",
-                                new Theirs.Removed(0, Removal.UNKNOWN),
-                                new Note.Conflict()));
+                .isEqualTo(new Editing(BASE, "mine", new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
     }
 
     @Test
     void keepingMineBuildsOnTheirIndex() {
         EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
-        assertThat(conflict.next(new Input.KeepMine()))
-                .isEqualTo(new Editing(NEWER, "mine", SAME, NONE));
+        assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, "mine", SAME, NONE));
     }
 
     @Test
@@ -111,8 +101,7 @@ class EditStateTest {
     void anUnansweredSaveThatTurnsOutToBeDoneIsShown() {
         KeyNode done = key("/k", "mine", 6);
         EditState resolving = saving.next(new Input.Unanswered("lost"));
-        assertThat(resolving.next(new Input.Read(done)))
-                .isEqualTo(new EditState.Viewing(done, Remark.SAVED_AFTER_ALL));
+        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, Remark.SAVED_AFTER_ALL));
     }
 
     @Test
@@ -146,17 +135,14 @@ class EditStateTest {
     @Test
     void aRemovalOnTheServerWhileTypingNeverTouchesTheDraft() {
         EditState removed = typed.next(new Input.ServerRemoved("/k", 9, Removal.DELETED));
-        assertThat(removed)
-                .isEqualTo(new Editing(BASE, "mine", new Theirs.Removed(9, Removal.DELETED), NONE));
+        assertThat(removed).isEqualTo(new Editing(BASE, "mine", new Theirs.Removed(9, Removal.DELETED), NONE));
         assertThat(removed.next(new Input.Save())).isEqualTo(removed);
-        assertThat(removed.next(new Input.Revert()))
-                .isEqualTo(new EditState.Gone("/k", Removal.DELETED));
+        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone("/k", Removal.DELETED));
     }
 
     @Test
     void whileReadingTheNewestValueIsShown() {
-        assertThat(viewing.next(new Input.ServerChanged(NEWER)))
-                .isEqualTo(new EditState.Viewing(NEWER));
+        assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
         assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
         assertThat(viewing.next(new Input.ServerRemoved("/k", 9, Removal.DELETED)))
                 .isEqualTo(new EditState.Gone("/k", Removal.DELETED));
@@ -168,31 +154,22 @@ class EditStateTest {
         assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
         EditState warned = lossy.next(new Input.Save());
         assertThat(warned)
-                .isEqualTo(
-                        new Editing(
-                                BASE,
-                                "a\uFFFD\uFFFD",
-                                SAME,
-                                new Note.Warned(new ValueWarning.LostBytes(2))));
+                .isEqualTo(new Editing(BASE, "a\uFFFD\uFFFD", SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
         assertThat(warned.next(new Input.Save())).isEqualTo(warned);
-        assertThat(warned.next(new Input.SaveAnyway()))
-                .isEqualTo(new EditState.Saving(BASE, "a\uFFFD\uFFFD", SAME));
+        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, "a\uFFFD\uFFFD", SAME));
     }
 
     @Test
     void jsonThatBrokeIsSavedOnlyAfterAWarning() {
         KeyNode json = key("/k", "{\"a\": 1}", 5);
-        EditState warned =
-                new EditState.Viewing(json)
-                        .next(new Input.Begin())
-                        .next(new Input.Typed("{\"a\": 1"))
-                        .next(new Input.Save());
+        EditState warned = new EditState.Viewing(json)
+                .next(new Input.Begin())
+                .next(new Input.Typed("{\"a\": 1"))
+                .next(new Input.Save());
         assertThat(warned)
                 .isInstanceOfSatisfying(
-                        Editing.class,
-                        editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
-        assertThat(warned.next(new Input.SaveAnyway()))
-                .isEqualTo(new EditState.Saving(json, "{\"a\": 1", SAME));
+                        Editing.class, editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
+        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(json, "{\"a\": 1", SAME));
         assertThat(warned.next(new Input.Typed("{\"a\": 2}")).next(new Input.Save()))
                 .isEqualTo(new EditState.Saving(json, "{\"a\": 2}", SAME));
     }
@@ -200,30 +177,24 @@ class EditStateTest {
     @Test
     void aWarningIsAboutTheDraftAsItWas() {
         EditState warned =
-                viewing.next(new Input.Begin())
-                        .next(new Input.Typed("\uFFFD"))
-                        .next(new Input.Save());
-        assertThat(warned.next(new Input.Typed("\uFFFD2")))
-                .isEqualTo(new Editing(BASE, "\uFFFD2", SAME, NONE));
+                viewing.next(new Input.Begin()).next(new Input.Typed("\uFFFD")).next(new Input.Save());
+        assertThat(warned.next(new Input.Typed("\uFFFD2"))).isEqualTo(new Editing(BASE, "\uFFFD2", SAME, NONE));
         assertThat(warned.next(new Input.Typed("mine")).next(new Input.Save())).isEqualTo(saving);
     }
 
     @Test
     void aDraftWithReplacementCharactersIsCreatedAgainOnlyAfterAWarning() {
-        EditState removed =
-                viewing.next(new Input.Begin())
-                        .next(new Input.Typed("\uFFFD"))
-                        .next(new Input.ServerRemoved("/k", 9, Removal.DELETED));
+        EditState removed = viewing.next(new Input.Begin())
+                .next(new Input.Typed("\uFFFD"))
+                .next(new Input.ServerRemoved("/k", 9, Removal.DELETED));
         EditState warned = removed.next(new Input.CreateAgain());
         assertThat(warned)
-                .isEqualTo(
-                        new Editing(
-                                BASE,
-                                "\uFFFD",
-                                new Theirs.Removed(9, Removal.DELETED),
-                                new Note.Warned(new ValueWarning.LostBytes(1))));
-        assertThat(warned.next(new Input.SaveAnyway()))
-                .isEqualTo(new EditState.Saving(BASE, "\uFFFD", SAME));
+                .isEqualTo(new Editing(
+                        BASE,
+                        "\uFFFD",
+                        new Theirs.Removed(9, Removal.DELETED),
+                        new Note.Warned(new ValueWarning.LostBytes(1))));
+        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, "\uFFFD", SAME));
     }
 
     @Test
@@ -235,10 +206,8 @@ class EditStateTest {
     @Test
     void anotherTimeToLiveOfTheSameValueIsNoChangeOfSomeoneElse() {
         KeyNode renewed = expiring("/k", "old", 8, Instant.EPOCH);
-        assertThat(typed.next(new Input.ServerChanged(renewed)))
-                .isEqualTo(new Editing(renewed, "mine", SAME, NONE));
-        assertThat(typed.next(new Input.Read(renewed)))
-                .isEqualTo(new Editing(renewed, "mine", SAME, NONE));
+        assertThat(typed.next(new Input.ServerChanged(renewed))).isEqualTo(new Editing(renewed, "mine", SAME, NONE));
+        assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, "mine", SAME, NONE));
     }
 
     @Test
@@ -246,8 +215,7 @@ class EditStateTest {
         KeyNode renewed = key("/k", "old", 8);
         EditState refused = saving.next(new Input.Refused()).next(new Input.Read(renewed));
         assertThat(refused).isEqualTo(new Editing(renewed, "mine", SAME, new Note.Renewed()));
-        assertThat(refused.next(new Input.Save()))
-                .isEqualTo(new EditState.Saving(renewed, "mine", SAME));
+        assertThat(refused.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, "mine", SAME));
     }
 
     @Test
@@ -272,27 +240,20 @@ class EditStateTest {
         EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged("both", NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, "both", SAME, NONE));
-        assertThat(merged.next(new Input.Save()))
-                .isEqualTo(new EditState.Saving(NEWER, "both", SAME));
+        assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, "both", SAME));
     }
 
     @Test
     void whatChangedDuringAMergeIsStillToBeMerged() {
         KeyNode newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
-        assertThat(
-                        conflict.next(new Input.ServerChanged(newest))
-                                .next(new Input.Merged("both", NEWER)))
+        assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged("both", NEWER)))
                 .isEqualTo(new Editing(NEWER, "both", new Theirs.Changed(newest), NONE));
         KeyNode back = key("/k", "old", 9);
-        assertThat(
-                        conflict.next(new Input.ServerChanged(back))
-                                .next(new Input.Merged("both", NEWER)))
+        assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged("both", NEWER)))
                 .isEqualTo(new Editing(NEWER, "both", new Theirs.Changed(back), NONE));
-        assertThat(
-                        conflict.next(new Input.ServerRemoved("/k", 9, Removal.DELETED))
-                                .next(new Input.Merged("both", NEWER)))
-                .isEqualTo(
-                        new Editing(NEWER, "both", new Theirs.Removed(9, Removal.DELETED), NONE));
+        assertThat(conflict.next(new Input.ServerRemoved("/k", 9, Removal.DELETED))
+                        .next(new Input.Merged("both", NEWER)))
+                .isEqualTo(new Editing(NEWER, "both", new Theirs.Removed(9, Removal.DELETED), NONE));
     }
 }

@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Test;
 class EditorPagesTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final EditorViewModel editor =
-            new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final EditorViewModel editor = new EditorViewModel(keys, background, () -> Instant.EPOCH);
     private final EditorPages pages = new EditorPages(editor, background);
 
     @Test
@@ -78,8 +76,7 @@ class EditorPagesTest {
     @Test
     void aMergeGoesOnInAnotherLifeOfTheApplication() {
         edit("/k", "1 mine\nb\nc\nd\n2 mine\n", "1\nb\nc\nd\n2\n");
-        editor.accept(
-                List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
         assertThat(kept().merge()).as("nothing was done by hand").isEmpty();
         merge().choose(Answer.BOTH);
@@ -94,7 +91,8 @@ class EditorPagesTest {
                     (MergeViewModel.State.Ready) back.merge().stateProperty().get();
             assertThat(ready.text().text()).isEqualTo(before);
             assertThat(ready.text().openCount()).isEqualTo(1);
-            assertThat(next.draftsProperty().get()).isEqualTo(editor.draftsProperty().get());
+            assertThat(next.draftsProperty().get())
+                    .isEqualTo(editor.draftsProperty().get());
             back.merge().choose(Answer.THEIRS);
             nextPages.useMerged(
                     ((MergeViewModel.State.Ready) back.merge().stateProperty().get())
@@ -150,7 +148,9 @@ class EditorPagesTest {
     }
 
     private String text() {
-        return ((MergeViewModel.State.Ready) merge().stateProperty().get()).text().text();
+        return ((MergeViewModel.State.Ready) merge().stateProperty().get())
+                .text()
+                .text();
     }
 
     private Page page() {

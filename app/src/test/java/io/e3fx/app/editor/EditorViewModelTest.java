@@ -20,10 +20,7 @@ class EditorViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
     private final EditorViewModel editor =
-            new EditorViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    () -> Instant.EPOCH);
+            new EditorViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
 
     @Test
     void aSaveReplacesWhatWasRead() {
@@ -39,12 +36,11 @@ class EditorViewModelTest {
     @Test
     void aDirectoryThatIsKnownIsNotAskedFor() {
         KeyNode directory = KeyNodes.directory("/large", 3);
-        EditorViewModel knowing =
-                new EditorViewModel(
-                        keys,
-                        new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                        () -> Instant.EPOCH,
-                        key -> Optional.of(directory).filter(known -> known.key().equals(key)));
+        EditorViewModel knowing = new EditorViewModel(
+                keys,
+                new Background(Runnable::run, new FxMailbox(Runnable::run)),
+                () -> Instant.EPOCH,
+                key -> Optional.of(directory).filter(known -> known.key().equals(key)));
         knowing.choose(Optional.of("/large"));
         assertThat(knowing.stateProperty().get().shown()).contains(directory);
         knowing.choose(Optional.of("/k"));
@@ -77,9 +73,7 @@ class EditorViewModelTest {
         assertThat(editor.stateProperty().get())
                 .isInstanceOfSatisfying(
                         EditState.Editing.class,
-                        editing ->
-                                assertThat(editing.note())
-                                        .isEqualTo(new EditState.Note.Unknown("lost")));
+                        editing -> assertThat(editing.note()).isEqualTo(new EditState.Note.Unknown("lost")));
     }
 
     @Test
@@ -93,14 +87,10 @@ class EditorViewModelTest {
         assertThat(editor.draftKeys()).isEqualTo(Set.of("/k"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         editor.choose(Optional.of("/k"));
-        assertThat(editor.stateProperty().get())
-                .isInstanceOfSatisfying(
-                        EditState.Editing.class,
-                        editing -> {
-                            assertThat(editing.draft()).isEqualTo("mine");
-                            assertThat(editing.theirs())
-                                    .isInstanceOf(EditState.Theirs.Changed.class);
-                        });
+        assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
+            assertThat(editing.draft()).isEqualTo("mine");
+            assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class);
+        });
     }
 
     @Test
@@ -166,7 +156,9 @@ class EditorViewModelTest {
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
         editor.choose(Optional.of("/k"));
-        assertThat(states).first().isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
+        assertThat(states)
+                .first()
+                .isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
     }
 
     @Test

@@ -33,10 +33,8 @@ import org.testfx.util.WaitForAsyncUtils;
 class EditorViewTest implements EditorActions {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final EditorViewModel model =
-            new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
     private final FakeOwnChanges own = new FakeOwnChanges();
     private EditorView view;
 
@@ -90,8 +88,7 @@ class EditorViewTest implements EditorActions {
         robot.clickOn("#answer-THEIRS");
         assertThat(shown(robot)).contains("all settled");
         robot.clickOn("#use-merged");
-        assertThat(model.stateProperty().get().typed())
-                .contains("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n");
+        assertThat(model.stateProperty().get().typed()).contains("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n");
         robot.clickOn("#save");
         assertThat(keys.value("/k")).contains("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n");
     }
@@ -145,7 +142,9 @@ class EditorViewTest implements EditorActions {
         robot.push(KeyCode.ESCAPE);
         assertThat(lines.isFocused()).isTrue();
         robot.clickOn("#compare-back");
-        assertThat(robot.lookup("#find-query").queryAll()).as("the value's own bar").isEmpty();
+        assertThat(robot.lookup("#find-query").queryAll())
+                .as("the value's own bar")
+                .isEmpty();
         assertThat(model.stateProperty().get().typed()).contains("A\nb\nword\nmy word\n");
     }
 
@@ -177,9 +176,8 @@ class EditorViewTest implements EditorActions {
         robot.interact(model::reload);
         assertThat(shown(robot))
                 .contains("Changed by you, index 2", "Take the new value")
-                .contains(
-                        "You have set it to \u201cblue\u201d with a request. Your draft, which began with"
-                                + " \u201cgreen\u201d, is untouched.");
+                .contains("You have set it to \u201cblue\u201d with a request. Your draft, which began with"
+                        + " \u201cgreen\u201d, is untouched.");
     }
 
     @Test

@@ -25,25 +25,19 @@ class TtlViewModelTest {
     private final FakeKeys keys = new FakeKeys();
     private final AtomicInteger reads = new AtomicInteger();
     private final List<Runnable> unconfirmed = new ArrayList<>();
-    private final TtlViewModel model =
-            new TtlViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    () -> Instant.EPOCH.plusSeconds(20),
-                    reads::incrementAndGet,
-                    (_, change) -> unconfirmed.add(change));
+    private final TtlViewModel model = new TtlViewModel(
+            keys,
+            new Background(Runnable::run, new FxMailbox(Runnable::run)),
+            () -> Instant.EPOCH.plusSeconds(20),
+            reads::incrementAndGet,
+            (_, change) -> unconfirmed.add(change));
 
     @Test
     void aTimeIsSetByComparingAndWithTheValue() {
         KeyNode node = show("/k", Ttl.NONE);
         model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last())
-                .isEqualTo(
-                        new Write.Swap(
-                                "/k",
-                                "v",
-                                new Ttl.Seconds(60),
-                                Condition.prevIndex(node.modifiedIndex())));
+                .isEqualTo(new Write.Swap("/k", "v", new Ttl.Seconds(60), Condition.prevIndex(node.modifiedIndex())));
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Fine());
     }
 
@@ -52,21 +46,15 @@ class TtlViewModelTest {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
-                .isEqualTo(
-                        new Write.Refresh(
-                                "/k",
-                                new Ttl.Seconds(70),
-                                Optional.of(Condition.prevIndex(node.modifiedIndex()))));
+                .isEqualTo(new Write.Refresh(
+                        "/k", new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modifiedIndex()))));
     }
 
     @Test
     void theTimeIsTakenAwayByComparing() {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
-        assertThat(last())
-                .isEqualTo(
-                        new Write.Swap(
-                                "/k", "v", Ttl.NONE, Condition.prevIndex(node.modifiedIndex())));
+        assertThat(last()).isEqualTo(new Write.Swap("/k", "v", Ttl.NONE, Condition.prevIndex(node.modifiedIndex())));
     }
 
     @Test
@@ -86,8 +74,7 @@ class TtlViewModelTest {
         show("/k", Ttl.NONE);
         keys.put("/k", "theirs");
         model.set(Duration.ofSeconds(60), Notice.TELL);
-        assertThat(model.outcomeProperty().get())
-                .isEqualTo(new Outcome.Wrong(new WriteResult.Conflict()));
+        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Wrong(new WriteResult.Conflict()));
         assertThat(reads).hasValue(1);
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
     }
@@ -114,17 +101,8 @@ class TtlViewModelTest {
 
     @Test
     void aLeasedKeyIsExtendedFromItsLastRenewalAfterAConfirmation() {
-        model.show(
-                new KeyNode(
-                        "/k",
-                        Optional.of("v"),
-                        false,
-                        Optional.of(Instant.EPOCH),
-                        Optional.empty(),
-                        List.of(),
-                        1,
-                        1,
-                        7));
+        model.show(new KeyNode(
+                "/k", Optional.of("v"), false, Optional.of(Instant.EPOCH), Optional.empty(), List.of(), 1, 1, 7));
         model.renewed(Instant.EPOCH.plusSeconds(120));
         model.extend(Duration.ofSeconds(60), Notice.QUIET);
         model.set(Duration.ofSeconds(60), Notice.QUIET);

@@ -51,20 +51,18 @@ class ValueBenchmark {
     private final ExecutorService executor = Background.virtualThreads();
     private final Background background = new Background(executor, FxMailbox.onPulse());
     private final FakeKeys keys = new FakeKeys();
-    private final EditorViewModel model =
-            new EditorViewModel(keys, background, InstantSource.system());
+    private final EditorViewModel model = new EditorViewModel(keys, background, InstantSource.system());
     private final List<Stalls> all = new ArrayList<>();
     private EditorView view;
 
     @Start
     void start(Stage stage) {
-        view =
-                new EditorView(
-                        model,
-                        new NoActions(),
-                        new ValueContext(Texts.load(), background, new ValueChoices()),
-                        Object::toString,
-                        new FakeOwnChanges());
+        view = new EditorView(
+                model,
+                new NoActions(),
+                new ValueContext(Texts.load(), background, new ValueChoices()),
+                Object::toString,
+                new FakeOwnChanges());
         Scene scene = new Scene(view, 900, 800);
         new Theme(Settings.Appearance.LIGHT).dress(scene);
         stage.setScene(scene);
@@ -131,8 +129,7 @@ class ValueBenchmark {
         double seconds = (System.nanoTime() - began) / 1e9;
         Frames.await(AFTERWARDS);
         note("1 MiB of %s, opened in %.2f s".formatted(what, seconds), meter.stop());
-        System.out.printf(
-                "  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
+        System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
         meter = StallMeter.start();
         robot.interact(view::focus);

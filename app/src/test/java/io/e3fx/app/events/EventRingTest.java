@@ -67,10 +67,9 @@ class EventRingTest {
     void ofALongHistoryTheNewestFillWhatIsMissing() {
         ring.add(seen(set("/app/a", 5000)));
         ring.add(seen(set("/app/a", 4000)));
-        ring.addPast(
-                LongStream.rangeClosed(1, 5000)
-                        .mapToObj(back -> set("/app/a", 5001 - back))
-                        .toList());
+        ring.addPast(LongStream.rangeClosed(1, 5000)
+                .mapToObj(back -> set("/app/a", 5001 - back))
+                .toList());
         assertThat(ring.isCut()).isTrue();
         assertThat(ring.newestFirst()).hasSize(EventRing.MOST);
         assertThat(keys()).startsWith("/app/a 5000", "/app/a 4999").endsWith("/app/a 4001");
@@ -87,7 +86,8 @@ class EventRingTest {
 
     private List<String> keys() {
         return ring.newestFirst().stream()
-                .map(seen -> seen.event().node().key() + " " + seen.event().node().modifiedIndex())
+                .map(seen ->
+                        seen.event().node().key() + " " + seen.event().node().modifiedIndex())
                 .toList();
     }
 

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
 
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
     private final List<Event> history = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private Instant now = Instant.EPOCH;
@@ -57,8 +56,7 @@ class EventsViewModelTest {
         now = Instant.ofEpochSecond(20);
         model.follow(Watch.subtree("/a"));
         assertThat(keys(model)).containsExactly("/a/x");
-        assertThat(model.stateProperty().get().past())
-                .isEqualTo(new Past.Untold(Instant.ofEpochSecond(10)));
+        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Untold(Instant.ofEpochSecond(10)));
     }
 
     @Test
@@ -73,14 +71,11 @@ class EventsViewModelTest {
     }
 
     private EventsViewModel withHistory() {
-        PastKeys past =
-                new PastKeys(
-                        new FakeKeys(),
-                        (key, _, sink) -> {
-                            asked.add(key);
-                            history.forEach(sink);
-                            return 1;
-                        });
+        PastKeys past = new PastKeys(new FakeKeys(), (key, _, sink) -> {
+            asked.add(key);
+            history.forEach(sink);
+            return 1;
+        });
         return new EventsViewModel("/", Optional.of(past), background, () -> now);
     }
 

@@ -21,16 +21,17 @@ class WatchedKeysViewModelTest {
     private final FakeKeys keys = new FakeKeys();
     private final MarkedKeys marked = new MarkedKeys();
     private final Set<Long> own = new HashSet<>();
-    private final WatchedKeysViewModel model =
-            new WatchedKeysViewModel(
-                    marked,
-                    event -> own.contains(event.node().modifiedIndex()),
-                    Duration.ZERO,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    () -> Instant.EPOCH);
+    private final WatchedKeysViewModel model = new WatchedKeysViewModel(
+            marked,
+            event -> own.contains(event.node().modifiedIndex()),
+            Duration.ZERO,
+            new Background(Runnable::run, new FxMailbox(Runnable::run)),
+            () -> Instant.EPOCH);
 
     private void accept(Event... events) {
-        model.accept(List.of(events).stream().<WatchUpdate>map(WatchUpdate.Changed::new).toList());
+        model.accept(List.of(events).stream()
+                .<WatchUpdate>map(WatchUpdate.Changed::new)
+                .toList());
     }
 
     private List<String> told() {
@@ -71,13 +72,12 @@ class WatchedKeysViewModelTest {
     @Test
     void aChangeIsToldWhenItsAnswerWouldHaveCome() {
         Instant[] now = {Instant.EPOCH};
-        WatchedKeysViewModel patient =
-                new WatchedKeysViewModel(
-                        marked,
-                        event -> own.contains(event.node().modifiedIndex()),
-                        WatchedKeysViewModel.PAUSE,
-                        new Background(_ -> {}, new FxMailbox(Runnable::run)),
-                        () -> now[0]);
+        WatchedKeysViewModel patient = new WatchedKeysViewModel(
+                marked,
+                event -> own.contains(event.node().modifiedIndex()),
+                WatchedKeysViewModel.PAUSE,
+                new Background(_ -> {}, new FxMailbox(Runnable::run)),
+                () -> now[0]);
         marked.toggle("/key");
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
         patient.tell();
@@ -90,10 +90,9 @@ class WatchedKeysViewModelTest {
     @Test
     void aStormIsBounded() {
         marked.toggle("/many");
-        accept(
-                IntStream.rangeClosed(0, EventRing.MOST)
-                        .mapToObj(number -> keys.put("/many/" + number, ""))
-                        .toArray(Event[]::new));
+        accept(IntStream.rangeClosed(0, EventRing.MOST)
+                .mapToObj(number -> keys.put("/many/" + number, ""))
+                .toArray(Event[]::new));
         assertThat(told()).hasSize(EventRing.MOST).doesNotContain("CREATED /many/0");
     }
 }

@@ -36,15 +36,14 @@ class DifferenceSurveyTest {
 
     private final FakeKeys here = new FakeKeys();
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private DifferenceSurvey survey(ClusterAccess access) {
-        return new DifferenceSurvey(
-                here, access, OperationLimits.defaults(), InstantSource.system());
+        return new DifferenceSurvey(here, access, OperationLimits.defaults(), InstantSource.system());
     }
 
-    private Differences ofFile(String name, String text, String directory, Scope scope)
-            throws IOException {
+    private Differences ofFile(String name, String text, String directory, Scope scope) throws IOException {
         Path file = Files.writeString(home.resolve(name), text);
         return found(survey(V2).ofFile(file, directory, scope, () -> false));
     }
@@ -55,22 +54,19 @@ class DifferenceSurveyTest {
     }
 
     private static Map<String, Kind> kinds(Differences differences) {
-        return differences.list().stream()
-                .collect(Collectors.toMap(KeyDifference::key, KeyDifference::kind));
+        return differences.list().stream().collect(Collectors.toMap(KeyDifference::key, KeyDifference::kind));
     }
 
     private TaskReport run(DifferenceRun run) {
-        return run.job(here, OperationLimits.defaults(), InstantSource.system())
-                .run(
-                        new Job.Monitor() {
-                            @Override
-                            public boolean isCancelled() {
-                                return false;
-                            }
+        return run.job(here, OperationLimits.defaults(), InstantSource.system()).run(new Job.Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return false;
+            }
 
-                            @Override
-                            public void progress(int doneCount, int totalCount) {}
-                        });
+            @Override
+            public void progress(int doneCount, int totalCount) {}
+        });
     }
 
     @Test
@@ -79,22 +75,19 @@ class DifferenceSurveyTest {
         here.put("/app/db/host", "old");
         here.put("/app/way", "a key");
         here.put("/app/mine", "x");
-        String text =
-                "{\"same\":1,\"db\":{\"host\":\"new\",\"port\":5432},\"way\":{\"in\":2},\"none\":null}";
+        String text = "{\"same\":1,\"db\":{\"host\":\"new\",\"port\":5432},\"way\":{\"in\":2},\"none\":null}";
         Differences differences = ofFile("a.json", text, "app/", Scope.BOTH);
         assertThat(kinds(differences))
-                .isEqualTo(
-                        Map.of(
-                                "/app/same", Kind.SAME,
-                                "/app/db/host", Kind.CHANGED,
-                                "/app/db/port", Kind.NEW,
-                                "/app/way/in", Kind.BLOCKED,
-                                "/app/mine", Kind.ONLY_HERE));
-        assertThat(
-                        differences.list().stream()
-                                .filter(one -> one.kind() == Kind.BLOCKED)
-                                .flatMap(one -> one.here().stream())
-                                .map(KeyNode::key))
+                .isEqualTo(Map.of(
+                        "/app/same", Kind.SAME,
+                        "/app/db/host", Kind.CHANGED,
+                        "/app/db/port", Kind.NEW,
+                        "/app/way/in", Kind.BLOCKED,
+                        "/app/mine", Kind.ONLY_HERE));
+        assertThat(differences.list().stream()
+                        .filter(one -> one.kind() == Kind.BLOCKED)
+                        .flatMap(one -> one.here().stream())
+                        .map(KeyNode::key))
                 .containsExactly("/app/way");
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
@@ -129,17 +122,15 @@ class DifferenceSurveyTest {
         there.put("/a/b", "1");
         here.put("/copy/a/b", "2");
         here.put("/copy/c", "3");
-        Result result =
-                survey(V2)
-                        .ofDirectory(
-                                there,
-                                Transfer.Kind.TAKE_OVER,
-                                new Transfer.Route("/", "/copy"),
-                                Scope.BOTH,
-                                () -> false,
-                                _ -> {});
-        assertThat(kinds(found(result)))
-                .isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_HERE));
+        Result result = survey(V2)
+                .ofDirectory(
+                        there,
+                        Transfer.Kind.TAKE_OVER,
+                        new Transfer.Route("/", "/copy"),
+                        Scope.BOTH,
+                        () -> false,
+                        _ -> {});
+        assertThat(kinds(found(result))).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_HERE));
     }
 
     @Test
@@ -148,31 +139,17 @@ class DifferenceSurveyTest {
         Differences differences = ofFile("a.json", text, "/app", Scope.THERE);
         assertThat(kinds(differences)).isEqualTo(Map.of("/app/d/e", Kind.NEW));
         assertThat(differences.losses().names())
-                .isEqualTo(
-                        Map.of(
-                                Loss.NAME, List.of("a//b", "../c"),
-                                Loss.ALSO_DIRECTORY, List.of("/app/d")));
+                .isEqualTo(Map.of(
+                        Loss.NAME, List.of("a//b", "../c"),
+                        Loss.ALSO_DIRECTORY, List.of("/app/d")));
     }
 
     @Test
     void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
         KeyNode leased =
-                new KeyNode(
-                        "/a",
-                        Optional.of("v"),
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        1,
-                        1,
-                        7);
-        FileContents contents =
-                KeyNaming.of(V2.with(ApiVersion.V3))
-                        .contents(
-                                List.of(new Subtree(List.of(leased))),
-                                "/",
-                                FileContents.Naming.WHOLE);
+                new KeyNode("/a", Optional.of("v"), false, Optional.empty(), Optional.empty(), List.of(), 1, 1, 7);
+        FileContents contents = KeyNaming.of(V2.with(ApiVersion.V3))
+                .contents(List.of(new Subtree(List.of(leased))), "/", FileContents.Naming.WHOLE);
         assertThat(contents.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
     }
 
@@ -181,14 +158,11 @@ class DifferenceSurveyTest {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
         Result result = survey(V2.with(ApiVersion.V3)).ofFile(file, "", Scope.THERE, () -> false);
         KeyNaming naming = KeyNaming.of(V2.with(ApiVersion.V3));
-        List<KeyNode> wanted =
-                found(result).list().stream().map(one -> one.wanted().orElseThrow()).toList();
-        assertThat(
-                        naming.contents(
-                                        List.of(new Subtree(wanted)),
-                                        "/",
-                                        FileContents.Naming.RELATIVE)
-                                .entries())
+        List<KeyNode> wanted = found(result).list().stream()
+                .map(one -> one.wanted().orElseThrow())
+                .toList();
+        assertThat(naming.contents(List.of(new Subtree(wanted)), "/", FileContents.Naming.RELATIVE)
+                        .entries())
                 .containsExactlyInAnyOrder(new FileEntry("d", "3"), new FileEntry("d/e", "4"));
     }
 }

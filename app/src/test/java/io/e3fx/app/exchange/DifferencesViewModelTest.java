@@ -23,20 +23,18 @@ class DifferencesViewModelTest {
             new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(Runnable::run)));
 
     private void look() {
-        DifferenceSurvey survey =
-                new DifferenceSurvey(
-                        here,
-                        ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
-                        OperationLimits.defaults(),
-                        InstantSource.system());
-        model.look(() ->
-                survey.ofDirectory(
-                        there,
-                        Transfer.Kind.TAKE_OVER,
-                        new Transfer.Route("/", "/"),
-                        DifferenceSurvey.Scope.BOTH,
-                        () -> false,
-                        _ -> {}));
+        DifferenceSurvey survey = new DifferenceSurvey(
+                here,
+                ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
+                OperationLimits.defaults(),
+                InstantSource.system());
+        model.look(() -> survey.ofDirectory(
+                there,
+                Transfer.Kind.TAKE_OVER,
+                new Transfer.Route("/", "/"),
+                DifferenceSurvey.Scope.BOTH,
+                () -> false,
+                _ -> {}));
     }
 
     @Test

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ExportViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final ExportViewModel model =
-            new ExportViewModel(
-                    keys,
-                    ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)));
+    private final ExportViewModel model = new ExportViewModel(
+            keys,
+            ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
+            new Background(Runnable::run, new FxMailbox(Runnable::run)));
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private State.Ready ready() {
         assertThat(model.stateProperty().get()).isInstanceOf(State.Ready.class);
@@ -50,10 +50,9 @@ class ExportViewModelTest {
         model.read(List.of("/app"));
         assertThat(ready().beginning()).isEqualTo("port=1\ndb_host=h\n");
         assertThat(ready().losses().names())
-                .isEqualTo(
-                        Map.of(
-                                Loss.RENAMED, List.of("db/host \u2192 db_host"),
-                                Loss.EMPTY_DIRECTORY, List.of("/app/empty")));
+                .isEqualTo(Map.of(
+                        Loss.RENAMED, List.of("db/host \u2192 db_host"),
+                        Loss.EMPTY_DIRECTORY, List.of("/app/empty")));
         Path file = Files.writeString(home.resolve("app.env"), "before");
         assertThat(write(file)).isEqualTo(new Written.Done(file));
         assertThat(file).hasContent("port=1\ndb_host=h\n");
@@ -91,8 +90,6 @@ class ExportViewModelTest {
         assertThat(model.stateProperty().get())
                 .isInstanceOfSatisfying(
                         State.Unread.class,
-                        unread ->
-                                assertThat(unread.why())
-                                        .isInstanceOf(SubtreeReader.Result.TooLarge.class));
+                        unread -> assertThat(unread.why()).isInstanceOf(SubtreeReader.Result.TooLarge.class));
     }
 }

@@ -24,32 +24,21 @@ class FormatFittingTest {
 
     @Test
     void aKeyThatIsADirectoryTooGetsANameThatIsFree() {
-        FileContents fitted =
-                fit(
-                        FileFormat.NESTED_JSON,
-                        new FileEntry("a", "1"),
-                        new FileEntry("a/b", "2"),
-                        new FileEntry("a_", "3"));
+        FileContents fitted = fit(
+                FileFormat.NESTED_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
         assertThat(names(fitted)).containsExactly("a__", "a/b", "a_");
-        assertThat(fitted.losses().names())
-                .isEqualTo(Map.of(Loss.RENAMED, List.of("a \u2192 a__")));
-        assertThat(
-                        names(
-                                fit(
-                                        FileFormat.FLAT_JSON,
-                                        new FileEntry("a", "1"),
-                                        new FileEntry("a/b", "2"))))
+        assertThat(fitted.losses().names()).isEqualTo(Map.of(Loss.RENAMED, List.of("a \u2192 a__")));
+        assertThat(names(fit(FileFormat.FLAT_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"))))
                 .containsExactly("a", "a/b");
     }
 
     @Test
     void variablesHaveNamesOfVariables() {
-        FileContents fitted =
-                fit(
-                        FileFormat.ENV,
-                        new FileEntry("db/host", "1"),
-                        new FileEntry("db_host", "2"),
-                        new FileEntry("1st", "3"));
+        FileContents fitted = fit(
+                FileFormat.ENV,
+                new FileEntry("db/host", "1"),
+                new FileEntry("db_host", "2"),
+                new FileEntry("1st", "3"));
         assertThat(names(fitted)).containsExactly("db_host_", "db_host", "_1st");
         assertThat(fitted.losses().names().get(Loss.RENAMED)).hasSize(2);
     }
@@ -67,11 +56,7 @@ class FormatFittingTest {
     @Test
     void filesDifferInMoreThanTheSizeOfTheirLetters() {
         FileContents fitted =
-                fit(
-                        FileFormat.FOLDER,
-                        new FileEntry("A", "1"),
-                        new FileEntry("a", "2"),
-                        new FileEntry("x:y/..", "3"));
+                fit(FileFormat.FOLDER, new FileEntry("A", "1"), new FileEntry("a", "2"), new FileEntry("x:y/..", "3"));
         assertThat(names(fitted)).containsExactly("A", "a_", "x_y/_");
     }
 }

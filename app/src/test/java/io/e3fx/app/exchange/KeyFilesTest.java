@@ -42,8 +42,7 @@ class KeyFilesTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aTextIsTheSameInEachUnicodeEncoding(String charset) throws Exception {
         for (String text : List.of(TABLE, "\uFEFF" + TABLE, TABLE.replace("\n", "\r\n"))) {
-            FileContents read =
-                    KeyFiles.read("t.txt", text.getBytes(Charset.forName(charset)), '/');
+            FileContents read = KeyFiles.read("t.txt", text.getBytes(Charset.forName(charset)), '/');
             assertThat(read.entries())
                     .containsExactly(
                             new FileEntry("city", "Zürich"),
@@ -91,19 +90,13 @@ class KeyFilesTest {
     @Test
     void whatASpreadsheetWouldCalculateIsWrittenAsText() {
         String table =
-                CsvFile.write(
-                        List.of(
-                                new FileEntry("=a", "+1"),
-                                new FileEntry("b", "'@x"),
-                                new FileEntry("c", "'s")));
-        assertThat(table.lines().skip(1))
-                .containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
+                CsvFile.write(List.of(new FileEntry("=a", "+1"), new FileEntry("b", "'@x"), new FileEntry("c", "'s")));
+        assertThat(table.lines().skip(1)).containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
     }
 
     @Test
     void variablesAreReadAsAShellReadsThem() throws Exception {
-        String text =
-                """
+        String text = """
                 # settings
                 export A=plain # a remark
                 B = 'single $x # no remark'
@@ -128,8 +121,7 @@ class KeyFilesTest {
 
     @Test
     void yamlIsTakenAsItStandsThere() throws Exception {
-        String text =
-                """
+        String text = """
                 defaults: &d
                   port: 0123
                   on: yes
@@ -150,11 +142,10 @@ class KeyFilesTest {
                         new FileEntry("same/on", "yes"),
                         new FileEntry("quoted", "null"));
         assertThat(read.losses().names())
-                .isEqualTo(
-                        Map.of(
-                                Loss.NO_VALUE, List.of("none"),
-                                Loss.LIST, List.of("list"),
-                                Loss.EMPTY_DIRECTORY, List.of("empty")));
+                .isEqualTo(Map.of(
+                        Loss.NO_VALUE, List.of("none"),
+                        Loss.LIST, List.of("list"),
+                        Loss.EMPTY_DIRECTORY, List.of("empty")));
         assertRefused("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
         assertRefused("x.yaml", "a: &d {x: 1}\nb:\n  <<: *d\n", Fault.MERGE_KEY, 3);
         assertRefused("x.yaml", "- a\n", Fault.NO_NAMES);
@@ -173,19 +164,17 @@ class KeyFilesTest {
 
     @Test
     void jsonOfEtcdctlHasWholeKeys() throws Exception {
-        String text =
-                """
+        String text = """
                 {"header":{"cluster_id":1,"revision":2},
                  "kvs":[{"key":"L2EvYg==","create_revision":2,"mod_revision":2,"version":1,"value":"eA=="},
                         {"key":"L2M=","lease":7587883}],"count":2}
                 """;
         FileContents read = read("dump.txt", text);
         assertThat(read)
-                .isEqualTo(
-                        new FileContents(
-                                List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
-                                FileContents.Naming.WHOLE,
-                                new Losses(Map.of(Loss.TIME, List.of("/c")))));
+                .isEqualTo(new FileContents(
+                        List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
+                        FileContents.Naming.WHOLE,
+                        new Losses(Map.of(Loss.TIME, List.of("/c")))));
         assertRefused("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, "key");
         assertRefused("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
         assertRefused("x.json", "[1]", Fault.NO_NAMES);

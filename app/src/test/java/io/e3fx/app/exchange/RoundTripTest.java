@@ -25,87 +25,84 @@ class RoundTripTest {
     private static final int RUNS = 400;
 
     /** Each means something to one of the formats, a shell, a spreadsheet or an editor. */
-    private static final List<String> AWKWARD =
-            List.of(
-                    "",
-                    " ",
-                    "  ",
-                    "\t",
-                    "\n",
-                    "\r\n",
-                    "\r",
-                    "\n\n",
-                    "no",
-                    "null",
-                    "~",
-                    "0123",
-                    "1e3",
-                    "true",
-                    "-",
-                    "- a",
-                    "=1+1",
-                    "+1",
-                    "-1",
-                    "@SUM(A1)",
-                    "'",
-                    "''",
-                    "'=",
-                    "\"",
-                    "\\",
-                    "\\n",
-                    "\\u0041",
-                    "$HOME",
-                    "${x}",
-                    "`id`",
-                    "$(id)",
-                    "#",
-                    " # x",
-                    "!",
-                    ":",
-                    ": ",
-                    ",",
-                    ";",
-                    "|",
-                    ">",
-                    "&a",
-                    "*a",
-                    "%",
-                    "?",
-                    "<<",
-                    "{",
-                    "}",
-                    "[",
-                    "]",
-                    "a",
-                    "key",
-                    "value",
-                    "ü",
-                    "漢字",
-                    "😀",
-                    "\u0000",
-                    "\u0007",
-                    "\u0085",
-                    "\u00a0",
-                    "\u2028",
-                    "\ufeff",
-                    "\ufffd",
-                    "export ",
-                    "=",
-                    "a=b",
-                    "a: b",
-                    "---",
-                    "...",
-                    "2026-01-01",
-                    "22:22",
-                    "x\n  y\n",
-                    "x \ny\n",
-                    "\uff1d1");
+    private static final List<String> AWKWARD = List.of(
+            "",
+            " ",
+            "  ",
+            "\t",
+            "\n",
+            "\r\n",
+            "\r",
+            "\n\n",
+            "no",
+            "null",
+            "~",
+            "0123",
+            "1e3",
+            "true",
+            "-",
+            "- a",
+            "=1+1",
+            "+1",
+            "-1",
+            "@SUM(A1)",
+            "'",
+            "''",
+            "'=",
+            "\"",
+            "\\",
+            "\\n",
+            "\\u0041",
+            "$HOME",
+            "${x}",
+            "`id`",
+            "$(id)",
+            "#",
+            " # x",
+            "!",
+            ":",
+            ": ",
+            ",",
+            ";",
+            "|",
+            ">",
+            "&a",
+            "*a",
+            "%",
+            "?",
+            "<<",
+            "{",
+            "}",
+            "[",
+            "]",
+            "a",
+            "key",
+            "value",
+            "ü",
+            "漢字",
+            "😀",
+            "\u0000",
+            "\u0007",
+            "\u0085",
+            "\u00a0",
+            "\u2028",
+            "\ufeff",
+            "\ufffd",
+            "export ",
+            "=",
+            "a=b",
+            "a: b",
+            "---",
+            "...",
+            "2026-01-01",
+            "22:22",
+            "x\n  y\n",
+            "x \ny\n",
+            "\uff1d1");
 
-    private static final List<String> NAMES =
-            List.of(
-                    "a", "b", "A", "no", "null", "0123", "db", "host", "", "=x", "-1", "x y", "#",
-                    "!", "a:b", "ü", "漢", "..", ".", "<<", "'", "\"", "\\", "a=b", "_", "key",
-                    "value");
+    private static final List<String> NAMES = List.of(
+            "a", "b", "A", "no", "null", "0123", "db", "host", "", "=x", "-1", "x y", "#", "!", "a:b", "ü", "漢", "..",
+            ".", "<<", "'", "\"", "\\", "a=b", "_", "key", "value");
 
     private static List<FileEntry> entries(Random random) {
         Map<String, FileEntry> entries = new LinkedHashMap<>();
@@ -116,8 +113,7 @@ class RoundTripTest {
             if (random.nextInt(8) == 0) {
                 value += ByteText.of(new byte[] {(byte) 0xff, 0, (byte) random.nextInt()});
             }
-            Optional<Duration> ttl =
-                    random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
+            Optional<Duration> ttl = random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
             if (!name.isEmpty()) {
                 entries.put(name, new FileEntry(name, value, ttl));
             }
@@ -126,9 +122,7 @@ class RoundTripTest {
     }
 
     private static String join(Random random, List<String> parts, int count, String between) {
-        return random.ints(count, 0, parts.size())
-                .mapToObj(parts::get)
-                .collect(Collectors.joining(between));
+        return random.ints(count, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining(between));
     }
 
     @ParameterizedTest
@@ -136,17 +130,15 @@ class RoundTripTest {
     void aFileHasWhatWasWritten(FileFormat format) throws Exception {
         for (int seed = 0; seed < RUNS; seed++) {
             List<FileEntry> entries = entries(new Random(seed));
-            FileContents fitted =
-                    FormatFitting.fit(new FileContents(entries, Losses.NONE), format, '/');
+            FileContents fitted = FormatFitting.fit(new FileContents(entries, Losses.NONE), format, '/');
             String text = format.text(fitted.entries(), '/');
-            FileContents read =
-                    KeyFiles.read(
-                            "x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), '/');
+            FileContents read = KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), '/');
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
                     .isEqualTo(sorted(withTimes(fitted.entries(), format)));
             assertThat(read.losses()).isEqualTo(Losses.NONE);
-            int left = fitted.losses().names().getOrDefault(Loss.BYTES, List.of()).size();
+            int left =
+                    fitted.losses().names().getOrDefault(Loss.BYTES, List.of()).size();
             assertThat(fitted.entries()).hasSize(entries.size() - left);
         }
     }

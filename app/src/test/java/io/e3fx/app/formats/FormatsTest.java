@@ -17,23 +17,21 @@ class FormatsTest {
     @Test
     void jsonIsLaidOutWithoutTouchingTextsAndNumbers() {
         String value = "{\"a\":1.0e+400,\"b\":[true,{},[ ]],\"c\":\"\\u00e9 {,:}\",\"a\":2}";
-        String pretty =
-                "{\n  \"a\": 1.0e+400,\n  \"b\": [\n    true,\n    {},\n    []\n  ],\n"
-                        + "  \"c\": \"\\u00e9 {,:}\",\n  \"a\": 2\n}";
+        String pretty = "{\n  \"a\": 1.0e+400,\n  \"b\": [\n    true,\n    {},\n    []\n  ],\n"
+                + "  \"c\": \"\\u00e9 {,:}\",\n  \"a\": 2\n}";
         assertThat(Formats.pretty(Format.JSON, value)).isEqualTo(new Reformatted.Done(pretty));
-        assertThat(Formats.minify(Format.JSON, pretty))
-                .isEqualTo(new Reformatted.Done(value.replace("[ ]", "[]")));
+        assertThat(Formats.minify(Format.JSON, pretty)).isEqualTo(new Reformatted.Done(value.replace("[ ]", "[]")));
     }
 
     @Test
     void yamlIsLaidOutWithItsRemarksAndQuotes() {
-        String value =
-                "# top\na:   1 # one\nb:\n    - 'x'\n    - {c:   d}\nt: |\n     two\n     lines\n";
+        String value = "# top\na:   1 # one\nb:\n    - 'x'\n    - {c:   d}\nt: |\n     two\n     lines\n";
         assertThat(done(Formats.pretty(Format.YAML, value)))
                 .contains("# top", "a: 1 # one", "'x'", "t: |\n  two\n  lines");
         assertThat(Formats.minify(Format.YAML, value))
                 .isEqualTo(new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE));
-        assertThat(done(Formats.minify(Format.YAML, value.replaceAll("#.*", ""))).strip())
+        assertThat(done(Formats.minify(Format.YAML, value.replaceAll("#.*", "")))
+                        .strip())
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
     }
 
@@ -46,12 +44,10 @@ class FormatsTest {
 
     @Test
     void xmlIsLaidOutWithoutTouchingTexts() {
-        String value =
-                "<?xml version=\"1.0\"?><a x='>'><!-- r --><b> kept </b><c/>"
-                        + "<d>one <i>two</i> three</d><e>  </e></a>";
-        String pretty =
-                "<?xml version=\"1.0\"?>\n<a x='>'>\n  <!-- r -->\n  <b> kept </b>\n  <c/>\n"
-                        + "  <d>one <i>two</i> three</d>\n  <e>  </e>\n</a>";
+        String value = "<?xml version=\"1.0\"?><a x='>'><!-- r --><b> kept </b><c/>"
+                + "<d>one <i>two</i> three</d><e>  </e></a>";
+        String pretty = "<?xml version=\"1.0\"?>\n<a x='>'>\n  <!-- r -->\n  <b> kept </b>\n  <c/>\n"
+                + "  <d>one <i>two</i> three</d>\n  <e>  </e>\n</a>";
         assertThat(done(Formats.pretty(Format.XML, value))).isEqualTo(pretty);
         assertThat(done(Formats.minify(Format.XML, pretty))).isEqualTo(value);
     }
@@ -66,35 +62,31 @@ class FormatsTest {
         "XML, '<a>\n<b></a>', 2, 6"
     })
     void theFirstErrorHasItsLineAndColumn(Format format, String value, int line, int column) {
-        assertThat(Formats.check(format, value))
-                .isInstanceOfSatisfying(
-                        FormatCheck.Invalid.class,
-                        error -> {
-                            assertThat(error.message()).isNotBlank();
-                            assertThat(List.of(error.line(), error.column()))
-                                    .as(error.message())
-                                    .isEqualTo(List.of(line, column));
-                        });
+        assertThat(Formats.check(format, value)).isInstanceOfSatisfying(FormatCheck.Invalid.class, error -> {
+            assertThat(error.message()).isNotBlank();
+            assertThat(List.of(error.line(), error.column()))
+                    .as(error.message())
+                    .isEqualTo(List.of(line, column));
+        });
         assertThat(Formats.pretty(format, value)).isInstanceOf(Reformatted.Broken.class);
     }
 
     @ParameterizedTest
     @EnumSource(Format.class)
     void nothingHostileTakesLongOrThrows(Format format) {
-        for (String value :
-                List.of(
-                        "[".repeat(200_000),
-                        "{\"a\":".repeat(100_000),
-                        "<a>".repeat(100_000),
-                        "- ".repeat(100_000),
-                        "a.".repeat(100_000) + "b = 1",
-                        "\"".repeat(100_001),
-                        "&".repeat(100_000),
-                        "\\".repeat(100_001),
-                        "x\n".repeat(100_000),
-                        "a: 'b\n".repeat(50_000),
-                        "key = ".repeat(50_000),
-                        "\u0000\uD800\r\r\n")) {
+        for (String value : List.of(
+                "[".repeat(200_000),
+                "{\"a\":".repeat(100_000),
+                "<a>".repeat(100_000),
+                "- ".repeat(100_000),
+                "a.".repeat(100_000) + "b = 1",
+                "\"".repeat(100_001),
+                "&".repeat(100_000),
+                "\\".repeat(100_001),
+                "x\n".repeat(100_000),
+                "a: 'b\n".repeat(50_000),
+                "key = ".repeat(50_000),
+                "\u0000\uD800\r\r\n")) {
             long start = System.nanoTime();
             Formats.check(format, value);
             Formats.pretty(format, value);
@@ -111,8 +103,7 @@ class FormatsTest {
         StringBuilder xml = new StringBuilder("<!DOCTYPE l [<!ENTITY a0 \"x\">");
         for (int level = 1; level < 12; level++) {
             String before = "a" + (level - 1);
-            yaml.append(
-                    "a%d: &a%d [*%s,*%s,*%s]\n".formatted(level, level, before, before, before));
+            yaml.append("a%d: &a%d [*%s,*%s,*%s]\n".formatted(level, level, before, before, before));
             xml.append("<!ENTITY a%d \"&%s;&%s;&%s;\">".formatted(level, before, before, before));
         }
         xml.append("]><l>&a11;</l>");
@@ -138,8 +129,7 @@ class FormatsTest {
     void depthIsBounded() {
         String value = "[".repeat(Formats.DEEPEST) + "]".repeat(Formats.DEEPEST);
         assertThat(Formats.check(Format.JSON, value)).isEqualTo(new FormatCheck.Valid());
-        assertThat(Formats.check(Format.JSON, "[" + value + "]"))
-                .isInstanceOf(FormatCheck.Invalid.class);
+        assertThat(Formats.check(Format.JSON, "[" + value + "]")).isInstanceOf(FormatCheck.Invalid.class);
         assertThat(Formats.check(Format.YAML, "[" + value + "]"))
                 .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP));
     }
@@ -164,13 +154,7 @@ class FormatsTest {
                 .contains("NAME \"a\"", "STRING \"b\"", "NUMBER -1.5", "WORD null", "SIGN {");
         assertThat(parts(Format.YAML, "# r\na: 1 # s\nb:\n  - 'c'\nt: |\n  x: 1\nd: true"))
                 .contains(
-                        "COMMENT # r",
-                        "NAME a",
-                        "NUMBER 1",
-                        "COMMENT # s",
-                        "STRING 'c'",
-                        "STRING   x: 1",
-                        "WORD true");
+                        "COMMENT # r", "NAME a", "NUMBER 1", "COMMENT # s", "STRING 'c'", "STRING   x: 1", "WORD true");
         assertThat(parts(Format.XML, "<a b=\"c\">&lt;<!-- d --></a>"))
                 .contains("NAME a", "WORD b", "STRING \"c\"", "NUMBER &lt;", "COMMENT <!-- d -->");
         assertThat(parts(Format.SETTINGS, "; r\n[t]\na = \"b\" # c\nd=1\ne=true"))
@@ -196,9 +180,7 @@ class FormatsTest {
         Base64Content content = Base64Content.of("aGVsbG8g\n4pyTIQ==\n").orElseThrow();
         assertThat(content.text(StandardCharsets.UTF_8)).contains("hello \u2713!");
         assertThat(content.text(StandardCharsets.US_ASCII)).isEmpty();
-        assertThat(content.hex())
-                .isEqualTo(
-                        "00000000  68 65 6c 6c 6f 20 e2 9c 93 21                   hello ...!\n");
+        assertThat(content.hex()).isEqualTo("00000000  68 65 6c 6c 6f 20 e2 9c 93 21                   hello ...!\n");
         assertThat(Base64Content.of("not base64!")).isEmpty();
         assertThat(Base64Content.of("abc")).isEmpty();
     }

@@ -33,37 +33,30 @@ class KubernetesObjectTest {
     }
 
     private static String value(String kind, ByteString object) {
-        return ByteText.of(
-                ByteString.copyFromUtf8("k8s\0")
-                        .concat(message(message("v1", kind), object, "", ""))
-                        .toByteArray());
+        return ByteText.of(ByteString.copyFromUtf8("k8s\0")
+                .concat(message(message("v1", kind), object, "", ""))
+                .toByteArray());
     }
 
     @Test
     void kindAndMetadataHaveTheirNamesAndAllElseItsNumbers() {
-        ByteString metadata =
-                message(
-                        "settings",
-                        "",
-                        "default",
-                        null,
-                        "0b1f6c3e-7d1c-4c53-9a3f-3f0c5d1c8a11",
-                        null,
-                        null,
-                        message(1_700_000_000, 0),
-                        null,
-                        null,
-                        new ByteString[] {
-                            message("app", "shop"), message("tier", "back end"), message("on", "")
-                        });
+        ByteString metadata = message(
+                "settings",
+                "",
+                "default",
+                null,
+                "0b1f6c3e-7d1c-4c53-9a3f-3f0c5d1c8a11",
+                null,
+                null,
+                message(1_700_000_000, 0),
+                null,
+                null,
+                new ByteString[] {message("app", "shop"), message("tier", "back end"), message("on", "")});
         ByteString data = message("motd", "be kind\nand short\n");
         ByteString binary = ByteString.copyFrom(new byte[] {-1, 0, 7});
-        String text =
-                KubernetesObject.text(value("ConfigMap", message(metadata, data, binary, 3)))
-                        .orElseThrow();
-        assertThat(text)
-                .isEqualTo(
-                        """
+        String text = KubernetesObject.text(value("ConfigMap", message(metadata, data, binary, 3)))
+                .orElseThrow();
+        assertThat(text).isEqualTo("""
                         apiVersion: v1
                         kind: ConfigMap
                         metadata:
@@ -87,7 +80,8 @@ class KubernetesObjectTest {
     @Test
     void whatIsDamagedIsNone() {
         String value = value("Pod", message(message("a")));
-        assertThat(KubernetesObject.text(value.substring(0, value.length() - 5))).isEmpty();
+        assertThat(KubernetesObject.text(value.substring(0, value.length() - 5)))
+                .isEmpty();
         assertThat(KubernetesObject.text("k8s\0")).isPresent();
         assertThat(KubernetesObject.text("k8s")).isEmpty();
     }

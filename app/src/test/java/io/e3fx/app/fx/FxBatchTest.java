@@ -44,13 +44,11 @@ class FxBatchTest {
     @Test
     void whoFillsItWaitsWhileItIsFull() throws InterruptedException {
         FxBatch<Integer> batch = new FxBatch<>(mailbox, read::add);
-        Thread filler =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            for (int i = 0; i <= FxBatch.MOST_WAITING; i++) {
-                                batch.add(i);
-                            }
-                        });
+        Thread filler = Thread.ofVirtual().start(() -> {
+            for (int i = 0; i <= FxBatch.MOST_WAITING; i++) {
+                batch.add(i);
+            }
+        });
         while (filler.getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
         }

@@ -39,17 +39,16 @@ class TextsTest {
         Properties chinese = read("messages_zh_Hans.properties");
 
         assertThat(chinese.stringPropertyNames()).isEqualTo(english.stringPropertyNames());
-        assertThat(english.stringPropertyNames())
-                .allSatisfy(name -> {
-                    String text = english.getProperty(name);
-                    String translated = chinese.getProperty(name);
-                    assertThat(places(translated)).isEqualTo(places(text));
-                    assertThat(translated.isBlank()).isEqualTo(text.isBlank());
-                    if (!places(text).isEmpty()) {
-                        assertThat(new MessageFormat(translated).getFormatsByArgumentIndex())
-                                .hasSameSizeAs(new MessageFormat(text).getFormatsByArgumentIndex());
-                    }
-                });
+        assertThat(english.stringPropertyNames()).allSatisfy(name -> {
+            String text = english.getProperty(name);
+            String translated = chinese.getProperty(name);
+            assertThat(places(translated)).isEqualTo(places(text));
+            assertThat(translated.isBlank()).isEqualTo(text.isBlank());
+            if (!places(text).isEmpty()) {
+                assertThat(new MessageFormat(translated).getFormatsByArgumentIndex())
+                        .hasSameSizeAs(new MessageFormat(text).getFormatsByArgumentIndex());
+            }
+        });
     }
 
     private static Set<String> places(String text) {
@@ -57,11 +56,9 @@ class TextsTest {
     }
 
     private static Properties read(String name) throws IOException {
-        try (Reader in =
-                new InputStreamReader(
-                        Objects.requireNonNull(
-                                Texts.class.getResourceAsStream("/io/e3fx/app/" + name)),
-                        StandardCharsets.UTF_8)) {
+        try (Reader in = new InputStreamReader(
+                Objects.requireNonNull(Texts.class.getResourceAsStream("/io/e3fx/app/" + name)),
+                StandardCharsets.UTF_8)) {
             Properties texts = new Properties();
             texts.load(in);
             return texts;

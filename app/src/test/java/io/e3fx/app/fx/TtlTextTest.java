@@ -26,8 +26,7 @@ class TtlTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "0", "-1", "1.5", "x", "5 weeks", "1000000000", "99999999 d", "5 5x"})
+    @ValueSource(strings = {"", "0", "-1", "1.5", "x", "5 weeks", "1000000000", "99999999 d", "5 5x"})
     void anythingElseIsNoTime(String typed) {
         assertThat(TtlText.parse(typed)).isEmpty();
     }

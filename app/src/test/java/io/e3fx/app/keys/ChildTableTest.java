@@ -28,8 +28,7 @@ class ChildTableTest {
 
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
     private static final TreeEntry TIMED =
-            TreeEntry.of(
-                    KeyNodes.expiring("/d/k000", "some text", 7, NOW.plus(Duration.ofMinutes(2))));
+            TreeEntry.of(KeyNodes.expiring("/d/k000", "some text", 7, NOW.plus(Duration.ofMinutes(2))));
 
     private final List<String> opened = new ArrayList<>();
     private ChildTable table;
@@ -39,18 +38,11 @@ class ChildTableTest {
         table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), opened::add);
         stage.setScene(new Scene(table, 500, 280));
         stage.show();
-        table.show(
-                Children.of(
-                        Stream.concat(
-                                        Stream.of(TreeEntry.directory("/d/sub", 3), TIMED),
-                                        IntStream.range(1, 100)
-                                                .mapToObj(i ->
-                                                        TreeEntry.of(
-                                                                KeyNodes.key(
-                                                                        "/d/k%03d".formatted(i),
-                                                                        "v",
-                                                                        i))))
-                                .toList()));
+        table.show(Children.of(Stream.concat(
+                        Stream.of(TreeEntry.directory("/d/sub", 3), TIMED),
+                        IntStream.range(1, 100)
+                                .mapToObj(i -> TreeEntry.of(KeyNodes.key("/d/k%03d".formatted(i), "v", i))))
+                .toList()));
         table.requestFocus();
     }
 
@@ -70,8 +62,7 @@ class ChildTableTest {
 
     @Test
     void aDoubleClickOnTheScrollBarOpensNothing(FxRobot robot) {
-        robot.doubleClickOn(
-                (Node) table.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR));
+        robot.doubleClickOn((Node) table.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR));
         assertThat(opened).isEmpty();
         assertThat(table.cells()).noneMatch(ChildRow::isChosen);
     }
@@ -87,8 +78,7 @@ class ChildTableTest {
     /** Neither as it is listed nor as a watch tells it. */
     @Test
     void aDirectoryWithoutARevisionShowsNone(FxRobot robot) {
-        robot.interact(() ->
-                table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));
+        robot.interact(() -> table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));
         assertThat(table.cells().stream().flatMap(row -> row.lookupAll(".label").stream()))
                 .extracting(label -> ((Label) label).getText())
                 .containsOnly("a", "b", "");

@@ -15,10 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FxExtension.class)
 class ClipboardKeysTest {
 
-    private static final TreeLine DIRECTORY =
-            line(TreeEntry.directory("/d", 1), TreeLine.State.CLOSED);
-    private static final TreeLine KEY =
-            line(TreeEntry.of(KeyNodes.key("/d/k", "v", 1)), TreeLine.State.LEAF);
+    private static final TreeLine DIRECTORY = line(TreeEntry.directory("/d", 1), TreeLine.State.CLOSED);
+    private static final TreeLine KEY = line(TreeEntry.of(KeyNodes.key("/d/k", "v", 1)), TreeLine.State.LEAF);
     private static final TreeLine ROOT = line(TreeEntry.directory("/", 1), TreeLine.State.OPEN);
 
     @Test
@@ -26,17 +24,16 @@ class ClipboardKeysTest {
         ClipboardKeys held = new ClipboardKeys(List.of("/a", "/b"), TreeDrops.Kind.MOVE);
         assertThat(held.target(DIRECTORY)).contains("/d");
         assertThat(held.target(KEY)).contains("/d");
-        assertThat(
-                        held.target(
-                                new TreeLine(
-                                        new TreeRow.Loading("/d", 0, 0), 1, TreeLine.State.LEAF)))
+        assertThat(held.target(new TreeLine(new TreeRow.Loading("/d", 0, 0), 1, TreeLine.State.LEAF)))
                 .contains("/d");
     }
 
     @Test
     void nothingGoesIntoItselfOrWhereItIsAlready() {
-        assertThat(new ClipboardKeys(List.of("/d"), TreeDrops.Kind.COPY).target(KEY)).isEmpty();
-        assertThat(new ClipboardKeys(List.of("/a"), TreeDrops.Kind.MOVE).target(ROOT)).isEmpty();
+        assertThat(new ClipboardKeys(List.of("/d"), TreeDrops.Kind.COPY).target(KEY))
+                .isEmpty();
+        assertThat(new ClipboardKeys(List.of("/a"), TreeDrops.Kind.MOVE).target(ROOT))
+                .isEmpty();
         assertThat(new ClipboardKeys(List.of("/a"), TreeDrops.Kind.COPY).target(ROOT))
                 .contains("/");
         assertThat(new ClipboardKeys(List.of("/"), TreeDrops.Kind.COPY).target(DIRECTORY))
@@ -46,35 +43,35 @@ class ClipboardKeysTest {
     @Test
     void aDropHandsOverWhatWasDraggedOrTheFiles() {
         List<String> told = new ArrayList<>();
-        TreeDrops drops =
-                new TreeDrops() {
-                    @Override
-                    public void transfer(List<String> keys, String directory, Kind kind) {
-                        told.add(kind + " " + keys + " " + directory);
-                    }
+        TreeDrops drops = new TreeDrops() {
+            @Override
+            public void transfer(List<String> keys, String directory, Kind kind) {
+                told.add(kind + " " + keys + " " + directory);
+            }
 
-                    @Override
-                    public void files(List<Path> files, String directory) {
-                        told.add("FILES " + files + " " + directory);
-                    }
+            @Override
+            public void files(List<Path> files, String directory) {
+                told.add("FILES " + files + " " + directory);
+            }
 
-                    @Override
-                    public void prepareFiles(List<String> keys) {}
+            @Override
+            public void prepareFiles(List<String> keys) {}
 
-                    @Override
-                    public boolean isPreparingFiles() {
-                        return false;
-                    }
+            @Override
+            public boolean isPreparingFiles() {
+                return false;
+            }
 
-                    @Override
-                    public List<Path> preparedFiles(List<String> keys) {
-                        return List.of();
-                    }
-                };
+            @Override
+            public List<Path> preparedFiles(List<String> keys) {
+                return List.of();
+            }
+        };
         TreeDrag drag = new TreeDrag(null, drops, _ -> KEY, _ -> {}, _ -> {});
         drag.take(List.of("/a"));
         assertThat(drag.drop(DIRECTORY, List.of(), TreeDrops.Kind.COPY)).isTrue();
-        assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY)).isTrue();
+        assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY))
+                .isTrue();
         assertThat(drag.drop(KEY, List.of(), TreeDrops.Kind.COPY)).isFalse();
         assertThat(told).containsExactly("COPY [/a] /d", "FILES [some.txt] /d");
     }

@@ -34,8 +34,7 @@ class ColumnHeaderTest {
 
     private static final String LONG = "a-name-that-is-rather-long-for-a-column.json";
 
-    private final ObjectProperty<ColumnWidths> columns =
-            new SimpleObjectProperty<>(ColumnWidths.styled());
+    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
     private ChildTable table;
     private ColumnHeader header;
 
@@ -48,17 +47,14 @@ class ColumnHeaderTest {
         VBox.setVgrow(table, Priority.ALWAYS);
         Scene scene = new Scene(new VBox(header, table), 800, 280);
         scene.getStylesheets()
-                .add(
-                        ColumnHeaderTest.class
-                                .getResource("/io/e3fx/app/shell/app.css")
-                                .toExternalForm());
+                .add(ColumnHeaderTest.class
+                        .getResource("/io/e3fx/app/shell/app.css")
+                        .toExternalForm());
         stage.setScene(scene);
         stage.show();
-        table.show(
-                Children.of(
-                        List.of(
-                                TreeEntry.of(KeyNodes.key("/d/" + LONG, "value", 7)),
-                                TreeEntry.of(KeyNodes.key("/d/b", "value", 1234567)))));
+        table.show(Children.of(List.of(
+                TreeEntry.of(KeyNodes.key("/d/" + LONG, "value", 7)),
+                TreeEntry.of(KeyNodes.key("/d/b", "value", 1234567)))));
     }
 
     @Test
@@ -99,8 +95,7 @@ class ColumnHeaderTest {
         robot.push(KeyCode.ENTER);
         assertThat(width(Column.TTL)).isEqualTo(ColumnWidths.LEAST);
         assertThat(grip.getAccessibleText()).isEqualTo("Width of the column TTL");
-        assertThat(grip.queryAccessibleAttribute(AccessibleAttribute.VALUE))
-                .isEqualTo(ColumnWidths.LEAST);
+        assertThat(grip.queryAccessibleAttribute(AccessibleAttribute.VALUE)).isEqualTo(ColumnWidths.LEAST);
     }
 
     @Test

@@ -25,8 +25,7 @@ public final class KeyNodes {
                 modifiedIndex);
     }
 
-    public static KeyNode expiring(
-            String key, String value, long modifiedIndex, Instant expiration) {
+    public static KeyNode expiring(String key, String value, long modifiedIndex, Instant expiration) {
         return new KeyNode(
                 key,
                 Optional.of(value),
@@ -54,18 +53,9 @@ public final class KeyNodes {
         return new Event(Action.SET, node, Optional.empty());
     }
 
-    public static Event removal(
-            Action action, String key, boolean isDirectory, long modifiedIndex) {
-        KeyNode node =
-                new KeyNode(
-                        key,
-                        Optional.empty(),
-                        isDirectory,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        modifiedIndex,
-                        1);
+    public static Event removal(Action action, String key, boolean isDirectory, long modifiedIndex) {
+        KeyNode node = new KeyNode(
+                key, Optional.empty(), isDirectory, Optional.empty(), Optional.empty(), List.of(), modifiedIndex, 1);
         return new Event(action, node, Optional.empty());
     }
 }

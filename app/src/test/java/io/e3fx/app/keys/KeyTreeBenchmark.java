@@ -63,13 +63,12 @@ class KeyTreeBenchmark {
     @Start
     void start(Stage stage) {
         view = new KeyTreeView(model, Texts.load(), InstantSource.system());
-        table =
-                new DirectoryView(
-                        model,
-                        new NoActions(),
-                        new SimpleObjectProperty<>(ColumnWidths.styled()),
-                        Texts.load(),
-                        InstantSource.system());
+        table = new DirectoryView(
+                model,
+                new NoActions(),
+                new SimpleObjectProperty<>(ColumnWidths.styled()),
+                Texts.load(),
+                InstantSource.system());
         stage.setScene(new Scene(new HBox(view, table), 900, 800));
         stage.show();
     }
@@ -112,19 +111,15 @@ class KeyTreeBenchmark {
         StallMeter meter = StallMeter.start();
         long began = System.nanoTime();
         for (int number = 0; number < directories; number += 10) {
-            List<String> some =
-                    IntStream.range(number, number + 10)
-                            .mapToObj(KeyTreeBenchmark::directory)
-                            .toList();
+            List<String> some = IntStream.range(number, number + 10)
+                    .mapToObj(KeyTreeBenchmark::directory)
+                    .toList();
             robot.interact(() -> some.forEach(model::open));
         }
         await("all directories", () -> model.linesProperty().get().size() == lines);
         double seconds = (System.nanoTime() - began) / 1e9;
         Stalls loading = meter.stop();
-        print(
-                "%,d directories of %,d keys, read in %.1f s"
-                        .formatted(directories, count, seconds),
-                loading);
+        print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
         Stalls moving = moving(robot, "/");
         meter = StallMeter.start();
         robot.interact(() -> model.closeAll("/"));
@@ -151,8 +146,7 @@ class KeyTreeBenchmark {
         double seconds = (System.nanoTime() - began) / 1e9;
         Stalls loading = meter.stop();
         print("%,d keys in one directory, read in %.1f s".formatted(count, seconds), loading);
-        System.out.printf(
-                "  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
+        System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
         Stalls moving = moving(robot, "/big");
 
@@ -220,32 +214,20 @@ class KeyTreeBenchmark {
         long began = System.nanoTime();
         int events = (int) (STORM.toSeconds() * EVENTS_PER_SECOND);
         for (int number = 0; number < events; number++) {
-            LockSupport.parkNanos(
-                    began + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
+            LockSupport.parkNanos(began + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
             long modifiedIndex = ++lastIndex;
             int place = (int) (number * 7919L % count);
-            updates.add(
-                    new WatchUpdate.Changed(
-                            switch (number % 20) {
-                                case 0 ->
-                                        KeyNodes.set(
-                                                KeyNodes.key(
-                                                        name(directory, place) + "n",
-                                                        "v",
-                                                        modifiedIndex));
-                                case 10 ->
-                                        KeyNodes.removal(
-                                                io.e3fx.launcher.client.Action.DELETE,
-                                                name(directory, place),
-                                                false,
-                                                modifiedIndex);
-                                default ->
-                                        KeyNodes.set(
-                                                KeyNodes.key(
-                                                        name(directory, place),
-                                                        "v" + number,
-                                                        modifiedIndex));
-                            }));
+            updates.add(new WatchUpdate.Changed(
+                    switch (number % 20) {
+                        case 0 -> KeyNodes.set(KeyNodes.key(name(directory, place) + "n", "v", modifiedIndex));
+                        case 10 ->
+                            KeyNodes.removal(
+                                    io.e3fx.launcher.client.Action.DELETE,
+                                    name(directory, place),
+                                    false,
+                                    modifiedIndex);
+                        default -> KeyNodes.set(KeyNodes.key(name(directory, place), "v" + number, modifiedIndex));
+                    }));
         }
     }
 
@@ -281,11 +263,7 @@ class KeyTreeBenchmark {
                 children().forEach(listing::child);
             } else {
                 for (int number = 0; number < count; number++) {
-                    KeyNode key =
-                            KeyNodes.key(
-                                    name(directory, number),
-                                    "value " + number + " of a key",
-                                    number + 1);
+                    KeyNode key = KeyNodes.key(name(directory, number), "value " + number + " of a key", number + 1);
                     listing.child(hasValues ? key : withoutValue(key));
                     listing.received(number * 120L);
                 }
@@ -308,8 +286,7 @@ class KeyTreeBenchmark {
         private Stream<KeyNode> children() {
             return directories == 0
                     ? Stream.of(KeyNodes.directory("/big", 1))
-                    : IntStream.range(0, directories)
-                            .mapToObj(number -> KeyNodes.directory(directory(number), 1));
+                    : IntStream.range(0, directories).mapToObj(number -> KeyNodes.directory(directory(number), 1));
         }
 
         @Override

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.Test;
 
 class KeyTreeTest {
 
-    private final KeyTree loaded =
-            KeyTree.empty()
-                    .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 10)
-                    .loaded("/d", of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
-                    .loaded("/d/e", of(key("/d/e/y", "3", 7)), 10);
+    private final KeyTree loaded = KeyTree.empty()
+            .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 10)
+            .loaded("/d", of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
+            .loaded("/d/e", of(key("/d/e/y", "3", 7)), 10);
 
     @Test
     void aNewKeyAppearsInItsLoadedDirectory() {
@@ -55,12 +54,8 @@ class KeyTreeTest {
 
     @Test
     void aListingFromAMemberThatLagsIsBroughtUpToDateByTheEventsSince() {
-        KeyTree ahead =
-                loaded.apply(
-                                List.of(
-                                        set(key("/d/x", "new", 11)),
-                                        removal(Action.DELETE, "/d/e", true, 12)))
-                        .tree();
+        KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal(Action.DELETE, "/d/e", true, 12)))
+                .tree();
         KeyTree read = ahead.loaded("/d", of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
         assertThat(names(read, "/d")).containsExactly("x");
         assertThat(read.entry("/d/x").orElseThrow().glance()).isEqualTo("new");
@@ -95,21 +90,16 @@ class KeyTreeTest {
 
     @Test
     void aKeyMayReplaceADirectoryThatWasRemovedBefore() {
-        KeyTree tree =
-                loaded.apply(
-                                List.of(
-                                        removal(Action.DELETE, "/d", true, 11),
-                                        set(key("/d", "v", 12))))
-                        .tree();
+        KeyTree tree = loaded.apply(List.of(removal(Action.DELETE, "/d", true, 11), set(key("/d", "v", 12))))
+                .tree();
         assertThat(tree.entry("/d")).get().returns(false, TreeEntry::isDirectory);
         assertThat(tree.directory("/d/e")).isEmpty();
     }
 
     @Test
     void hiddenKeysThatAreKnownSurviveAListingThatLeavesThemOut() {
-        KeyTree tree =
-                loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
-                        .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 12);
+        KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
+                .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 12);
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
         assertThat(tree.hidden("/")).extracting(TreeEntry::key).containsExactly("/_h");
         assertThat(names(tree.missing("/_h", 12), "/")).containsExactly("d", "a");
@@ -132,9 +122,8 @@ class KeyTreeTest {
 
     @Test
     void keysWhoseTimeRanOutAreFound() {
-        KeyTree tree =
-                loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
-                        .tree();
+        KeyTree tree = loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
+                .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
         assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly("/d/t");
         assertThat(tree.expired(5001, 0)).isEmpty();
@@ -142,10 +131,9 @@ class KeyTreeTest {
 
     @Test
     void aHiddenDirectoryThatWasOpenedIsKeptUpToDate() {
-        KeyTree tree =
-                loaded.loaded("/_h", of(key("/_h/k", "1", 8)), 10)
-                        .apply(set(key("/_h/k", "2", 11)))
-                        .tree();
+        KeyTree tree = loaded.loaded("/_h", of(key("/_h/k", "1", 8)), 10)
+                .apply(set(key("/_h/k", "2", 11)))
+                .tree();
         assertThat(tree.entry("/_h/k").orElseThrow().glance()).isEqualTo("2");
     }
 
@@ -157,9 +145,7 @@ class KeyTreeTest {
 
     @Test
     void ofSomeKeysThoseThatAreThereAreToldSorted() {
-        assertThat(
-                        loaded.present(
-                                List.of("/d/x", "/d/no", "/no/x", "/d/e/y", "/a", "/", "/d", "/b")))
+        assertThat(loaded.present(List.of("/d/x", "/d/no", "/no/x", "/d/e/y", "/a", "/", "/d", "/b")))
                 .containsExactly("/", "/a", "/d", "/d/e/y", "/d/x");
     }
 

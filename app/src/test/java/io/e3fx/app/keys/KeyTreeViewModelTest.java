@@ -23,10 +23,7 @@ class KeyTreeViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    Object::toString);
+            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
 
     @Test
     void aDirectoryIsReadWhenItIsOpenedAndNotAgain() {
@@ -75,10 +72,7 @@ class KeyTreeViewModelTest {
 
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
-                top,
-                keys,
-                new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                Object::toString);
+                top, keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     }
 
     @Test
@@ -86,9 +80,7 @@ class KeyTreeViewModelTest {
         model.open("/");
         keys.takeReads();
         model.accept(
-                List.of(
-                        new WatchUpdate.Changed(keys.put("/a", "1")),
-                        new WatchUpdate.Changed(keys.put("/b", "2"))));
+                List.of(new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
         assertThat(lines(model)).containsExactly("/", "/a", "/b");
         assertThat(keys.takeReads()).isEmpty();
     }
@@ -143,11 +135,8 @@ class KeyTreeViewModelTest {
         model.open("/");
         model.open("/d");
         keys.deleteDirectory("/d");
-        model.accept(
-                List.of(
-                        new WatchUpdate.Changed(
-                                KeyNodes.removal(
-                                        io.e3fx.launcher.client.Action.DELETE, "/d", true, 50))));
+        model.accept(List.of(
+                new WatchUpdate.Changed(KeyNodes.removal(io.e3fx.launcher.client.Action.DELETE, "/d", true, 50))));
         assertThat(model.isOpen("/d")).isFalse();
     }
 
@@ -229,10 +218,9 @@ class KeyTreeViewModelTest {
     void aKeyWhoseTimeRanOutWithoutAnEventIsReadAgain() {
         Instant end = Instant.parse("2026-01-01T00:00:00Z");
         model.open("/");
-        model.accept(
-                List.of(
-                        new WatchUpdate.Changed(set(expiring("/gone", "v", 1, end))),
-                        new WatchUpdate.Changed(set(expiring("/refreshed", "v", 2, end)))));
+        model.accept(List.of(
+                new WatchUpdate.Changed(set(expiring("/gone", "v", 1, end))),
+                new WatchUpdate.Changed(set(expiring("/refreshed", "v", 2, end)))));
         for (int times = 0; times < 3; times++) {
             keys.put("/refreshed", "v");
         }
@@ -289,8 +277,7 @@ class KeyTreeViewModelTest {
 
     @Test
     void moreThanTheMostAreNotChosenAndTheRestIsCounted() {
-        IntStream.rangeClosed(0, Selection.MOST_KEYS)
-                .forEach(i -> keys.put("/d/k%05d".formatted(i), "v"));
+        IntStream.rangeClosed(0, Selection.MOST_KEYS).forEach(i -> keys.put("/d/k%05d".formatted(i), "v"));
         model.open("/");
         model.open("/d");
         model.choose("/d/k00000", KeyTreeViewModel.Choice.ONLY);
@@ -330,7 +317,6 @@ class KeyTreeViewModelTest {
 
     /** Reads at once, but its answers arrive when they are run. */
     private KeyTreeViewModel slowModel(Deque<Runnable> answers) {
-        return new KeyTreeViewModel(
-                keys, new Background(Runnable::run, new FxMailbox(answers::add)), Object::toString);
+        return new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(answers::add)), Object::toString);
     }
 }

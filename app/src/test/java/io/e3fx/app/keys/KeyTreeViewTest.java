@@ -34,10 +34,7 @@ class KeyTreeViewTest {
 
     private final FakeKeys keys = new FakeKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    Object::toString);
+            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     private KeyTreeView view;
 
     @Start
@@ -61,16 +58,12 @@ class KeyTreeViewTest {
     @Test
     void eventsAddAndRemoveLines(FxRobot robot) {
         robot.interact(() -> model.open("/"));
-        robot.interact(() ->
-                model.accept(
-                        List.of(
-                                new WatchUpdate.Changed(set(key("/a", "1", 1))),
-                                new WatchUpdate.Changed(set(key("/d/x", "1", 2))),
-                                new WatchUpdate.Changed(set(key("/b", "1", 3))))));
+        robot.interact(() -> model.accept(List.of(
+                new WatchUpdate.Changed(set(key("/a", "1", 1))),
+                new WatchUpdate.Changed(set(key("/d/x", "1", 2))),
+                new WatchUpdate.Changed(set(key("/b", "1", 3))))));
         assertThat(lines()).containsExactly("/", "/d", "/a", "/b");
-        robot.interact(() ->
-                model.accept(
-                        List.of(new WatchUpdate.Changed(removal(Action.EXPIRE, "/a", false, 4)))));
+        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal(Action.EXPIRE, "/a", false, 4)))));
         assertThat(lines()).containsExactly("/", "/d", "/b");
     }
 
@@ -90,11 +83,9 @@ class KeyTreeViewTest {
         robot.interact(() -> model.open("/"));
         Instant begin = Instant.now();
         robot.interact(() -> model.open("/big"));
-        List<WatchUpdate> changes =
-                IntStream.range(0, 1000)
-                        .<WatchUpdate>mapToObj(i ->
-                                new WatchUpdate.Changed(keys.put("/big/n%06d".formatted(i), "v")))
-                        .toList();
+        List<WatchUpdate> changes = IntStream.range(0, 1000)
+                .<WatchUpdate>mapToObj(i -> new WatchUpdate.Changed(keys.put("/big/n%06d".formatted(i), "v")))
+                .toList();
         robot.interact(() -> model.accept(changes));
         assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofSeconds(5));
         assertThat(view.control().lines().size()).isEqualTo(2 + MANY + 1000);
@@ -102,16 +93,16 @@ class KeyTreeViewTest {
 
     private List<String> lines() {
         TreeLines lines = view.control().lines();
-        return IntStream.range(0, lines.size()).mapToObj(place -> lines.get(place).id()).toList();
+        return IntStream.range(0, lines.size())
+                .mapToObj(place -> lines.get(place).id())
+                .toList();
     }
 
     /** The line that is shown as chosen. */
     private Optional<String> chosen() {
         WaitForAsyncUtils.waitForFxEvents();
         return view.control().cells().stream()
-                .filter(cell ->
-                        Boolean.TRUE.equals(
-                                cell.queryAccessibleAttribute(AccessibleAttribute.SELECTED)))
+                .filter(cell -> Boolean.TRUE.equals(cell.queryAccessibleAttribute(AccessibleAttribute.SELECTED)))
                 .findFirst()
                 .flatMap(KeyCell::line)
                 .map(TreeLine::id);

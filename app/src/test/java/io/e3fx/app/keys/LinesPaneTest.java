@@ -38,10 +38,7 @@ class LinesPaneTest {
 
     private final FakeKeys keys = new FakeKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    Object::toString);
+            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     private ContextMenu menu;
     private KeyTreeView view;
     private LinesPane lines;
@@ -107,8 +104,7 @@ class LinesPaneTest {
 
     @Test
     void theBarAndTheListMoveTogether(FxRobot robot) {
-        ScrollBar bar =
-                (ScrollBar) lines.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR);
+        ScrollBar bar = (ScrollBar) lines.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR);
         robot.interact(() -> bar.setValue(1));
         WaitForAsyncUtils.waitForFxEvents();
         assertThat(shown().getLast()).isEqualTo("/k199");
@@ -120,9 +116,7 @@ class LinesPaneTest {
     @Test
     void aStyleSaysHowHighALineIs(FxRobot robot) {
         robot.interact(() ->
-                view.getStylesheets()
-                        .add(
-                                "data:text/css,.key-lines%7B-fx-font-size:20px;-e3-line-height:2em%7D"));
+                view.getStylesheets().add("data:text/css,.key-lines%7B-fx-font-size:20px;-e3-line-height:2em%7D"));
         WaitForAsyncUtils.waitForFxEvents();
         assertThat(lines.cells()).allMatch(cell -> cell.getHeight() == 40);
         assertThat(lines.inSight()).isEqualTo(HEIGHT / 40);
@@ -132,9 +126,7 @@ class LinesPaneTest {
     void theMenuOpensBelowTheLineOfTheKeyboard(FxRobot robot) {
         robot.push(KeyCode.DOWN);
         robot.interact(() ->
-                lines.fireEvent(
-                        new ContextMenuEvent(
-                                ContextMenuEvent.CONTEXT_MENU_REQUESTED, 5, 5, 5, 5, true, null)));
+                lines.fireEvent(new ContextMenuEvent(ContextMenuEvent.CONTEXT_MENU_REQUESTED, 5, 5, 5, 5, true, null)));
         assertThat(menu.isShowing()).isTrue();
         robot.interact(menu::hide);
         robot.clickOn("k002", MouseButton.SECONDARY);
@@ -167,26 +159,25 @@ class LinesPaneTest {
 
     /** The screen in memory tells the mouse nothing of keys that are held down. */
     private static void pressWithShortcut(KeyCell cell) {
-        cell.fireEvent(
-                new MouseEvent(
-                        MouseEvent.MOUSE_PRESSED,
-                        5,
-                        5,
-                        5,
-                        5,
-                        MouseButton.PRIMARY,
-                        1,
-                        false,
-                        true,
-                        false,
-                        true,
-                        true,
-                        false,
-                        false,
-                        true,
-                        false,
-                        true,
-                        null));
+        cell.fireEvent(new MouseEvent(
+                MouseEvent.MOUSE_PRESSED,
+                5,
+                5,
+                5,
+                5,
+                MouseButton.PRIMARY,
+                1,
+                false,
+                true,
+                false,
+                true,
+                true,
+                false,
+                false,
+                true,
+                false,
+                true,
+                null));
     }
 
     private static ScrollEvent wheel(double pixels) {

@@ -40,11 +40,8 @@ class SortedEntriesTest {
 
     @Test
     void oneThatIsNotThereHasThePlaceWhereItWouldBe() {
-        SortedEntries entries =
-                SortedEntries.of(
-                        List.of(
-                                TreeEntry.of(KeyNodes.key("/c", "", 1)),
-                                TreeEntry.of(KeyNodes.key("/a", "", 2))));
+        SortedEntries entries = SortedEntries.of(
+                List.of(TreeEntry.of(KeyNodes.key("/c", "", 1)), TreeEntry.of(KeyNodes.key("/a", "", 2))));
         assertThat(entries.indexOf("/0")).isEqualTo(-1);
         assertThat(entries.indexOf("/b")).isEqualTo(-2);
         assertThat(entries.indexOf("/d")).isEqualTo(-3);
@@ -68,7 +65,8 @@ class SortedEntriesTest {
                 .isEqualTo("x".repeat(100));
         assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(101), 1)).glance())
                 .isEqualTo("x".repeat(100) + "\u2026");
-        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(99) + "\uD83D\uDE00", 1)).glance())
+        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(99) + "\uD83D\uDE00", 1))
+                        .glance())
                 .isEqualTo("x".repeat(99) + "\u2026");
     }
 

@@ -33,10 +33,7 @@ class TreeDragTest implements TreeDrops {
 
     private final FakeKeys keys = new FakeKeys();
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(
-                    keys,
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    Object::toString);
+            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
     private final AtomicInteger begun = new AtomicInteger();
     private boolean isPreparing;
@@ -49,12 +46,10 @@ class TreeDragTest implements TreeDrops {
         view = new KeyTreeView(model, Texts.load(), InstantSource.system());
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
-        scene.addEventFilter(
-                MouseEvent.DRAG_DETECTED,
-                drag -> {
-                    begun.incrementAndGet();
-                    drag.consume();
-                });
+        scene.addEventFilter(MouseEvent.DRAG_DETECTED, drag -> {
+            begun.incrementAndGet();
+            drag.consume();
+        });
         stage.setScene(scene);
         stage.show();
     }
@@ -99,12 +94,11 @@ class TreeDragTest implements TreeDrops {
     /** On the second line, the first key. */
     private void press(FxRobot robot) {
         Point2D root = FxExtension.onFx(() -> view.localToScreen(0, 0));
-        Point2D place =
-                IntStream.range(0, 40)
-                        .mapToObj(step -> new Point2D(60, LINE + 4.0 * step))
-                        .filter(at -> view.control().lineAt(at.getY()).id().equals("/a"))
-                        .findFirst()
-                        .orElseThrow();
+        Point2D place = IntStream.range(0, 40)
+                .mapToObj(step -> new Point2D(60, LINE + 4.0 * step))
+                .filter(at -> view.control().lineAt(at.getY()).id().equals("/a"))
+                .findFirst()
+                .orElseThrow();
         robot.moveTo(root.add(place)).press(MouseButton.PRIMARY);
         WaitForAsyncUtils.waitForFxEvents();
     }

@@ -25,10 +25,7 @@ class TreeLinesTest {
             for (int child = 0; child < count; child++) {
                 String path = KeyPaths.child(directory, "c" + child);
                 boolean isDirectory = random.nextInt(3) > 0;
-                children.add(
-                        isDirectory
-                                ? TreeEntry.directory(path, 1)
-                                : TreeEntry.of(KeyNodes.key(path, "v", 1)));
+                children.add(isDirectory ? TreeEntry.directory(path, 1) : TreeEntry.of(KeyNodes.key(path, "v", 1)));
                 if (isDirectory) {
                     directories.add(path);
                 }
@@ -39,8 +36,7 @@ class TreeLinesTest {
             }
         }
         KeyTree loaded = tree;
-        TreeLines lines =
-                TreeLines.of(tree, "/", true, directory -> contents(loaded, directory), open::in);
+        TreeLines lines = TreeLines.of(tree, "/", true, directory -> contents(loaded, directory), open::in);
         List<String> expected = new ArrayList<>(List.of("/"));
         walk(tree, open, "/", expected);
         List<String> found = new ArrayList<>();
@@ -58,20 +54,16 @@ class TreeLinesTest {
                 .orElseGet(() -> TreeLines.Contents.of(new TreeRow.Loading(directory, 0, 0)));
     }
 
-    private static void walk(
-            KeyTree tree, OpenDirectories open, String directory, List<String> into) {
+    private static void walk(KeyTree tree, OpenDirectories open, String directory, List<String> into) {
         if (tree.directory(directory).isEmpty()) {
             into.add(directory + "//remark");
             return;
         }
-        tree.directory(directory)
-                .get()
-                .children()
-                .forEach(child -> {
-                    into.add(child.key());
-                    if (open.contains(child.key())) {
-                        walk(tree, open, child.key(), into);
-                    }
-                });
+        tree.directory(directory).get().children().forEach(child -> {
+            into.add(child.key());
+            if (open.contains(child.key())) {
+                walk(tree, open, child.key(), into);
+            }
+        });
     }
 }

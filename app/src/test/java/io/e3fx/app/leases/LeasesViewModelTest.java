@@ -26,10 +26,7 @@ class LeasesViewModelTest {
     private final List<String> ended = new ArrayList<>();
     private Instant now = START;
     private final LeasesViewModel model =
-            new LeasesViewModel(
-                    cluster.leases(),
-                    new Background(work::add, new FxMailbox(Runnable::run)),
-                    () -> now);
+            new LeasesViewModel(cluster.leases(), new Background(work::add, new FxMailbox(Runnable::run)), () -> now);
 
     @BeforeEach
     void listen() {
@@ -102,12 +99,7 @@ class LeasesViewModelTest {
     }
 
     private List<Long> listed() {
-        return model
-                .listedProperty()
-                .get()
-                .map(ClusterLeases.Listed::leases)
-                .orElse(List.of())
-                .stream()
+        return model.listedProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of()).stream()
                 .map(Lease::id)
                 .toList();
     }

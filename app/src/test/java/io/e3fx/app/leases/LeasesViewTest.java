@@ -28,11 +28,8 @@ class LeasesViewTest implements LeasesView.Actions {
 
     private final FakeLeases cluster = new FakeLeases();
     private final List<String> asked = new ArrayList<>();
-    private final LeasesViewModel model =
-            new LeasesViewModel(
-                    cluster.leases(),
-                    new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                    () -> Instant.EPOCH);
+    private final LeasesViewModel model = new LeasesViewModel(
+            cluster.leases(), new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
     private LeasesView view;
 
     @Start

@@ -37,8 +37,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(
-            int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());
         }
@@ -47,9 +46,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events) {
-        return isLeftRunning
-                ? Optional.of(ready(Origin.FOUND, Staying.KEPT_RUNNING))
-                : Optional.empty();
+        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Staying.KEPT_RUNNING)) : Optional.empty();
     }
 
     private Outcome.Ready ready(Origin origin, Staying now) {

@@ -41,9 +41,7 @@ class LocalCardTest {
     @Start
     void start(Stage stage) {
         model = new LocalViewModel(control, new Background(executor, FxMailbox.onPulse()));
-        card =
-                new LocalCard(
-                        model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
+        card = new LocalCard(model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
         Scene scene = new Scene(card, 420, 360);
         new Theme(Settings.Appearance.LIGHT).dress(scene);
         stage.setScene(scene);
@@ -137,10 +135,9 @@ class LocalCardTest {
     }
 
     private static boolean shows(FxRobot robot, String part) {
-        return robot.lookup((Labeled label) ->
-                        label.getText().contains(part)
-                                && label.isVisible()
-                                && label.getParent().isVisible())
+        return robot.lookup((Labeled label) -> label.getText().contains(part)
+                        && label.isVisible()
+                        && label.getParent().isVisible())
                 .tryQuery()
                 .isPresent();
     }

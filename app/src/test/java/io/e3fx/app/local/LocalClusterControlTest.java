@@ -17,12 +17,8 @@ class LocalClusterControlTest {
     void aClusterThatCannotBeOpenedHasFailedAndSaysWhyInTheLanguageOfTheWindow(@TempDir Path folder)
             throws IOException {
         Path file = Files.createFile(folder.resolve("clusters"));
-        Texts chinese =
-                new Texts(
-                        ResourceBundle.getBundle(
-                                "io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
-        LocalClusterControl control =
-                new LocalClusterControl(file.resolve("default"), new ClusterTexts(chinese));
+        Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
+        LocalClusterControl control = new LocalClusterControl(file.resolve("default"), new ClusterTexts(chinese));
         assertThat(control.start(3, _ -> {}, _ -> {}))
                 .isInstanceOfSatisfying(
                         ClusterControl.Outcome.Failed.class,

@@ -18,7 +18,10 @@ class LogEndTest {
 
     @Test
     void theFirstLinesGoWhenThereAreTooManyAndTheOthersStayWhole() {
-        assertThat(LogEnd.EMPTY.with(List.of("first " + LONG, "second")).with(List.of(LONG)).text())
+        assertThat(LogEnd.EMPTY
+                        .with(List.of("first " + LONG, "second"))
+                        .with(List.of(LONG))
+                        .text())
                 .isEqualTo("second\n" + LONG + "\n");
     }
 

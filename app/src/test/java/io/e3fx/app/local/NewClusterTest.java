@@ -19,8 +19,7 @@ class NewClusterTest {
     void theFirstFreeNameOfTheRowIsOffered() {
         assertThat(NewCluster.freeName(List.of())).isEqualTo("default");
         assertThat(NewCluster.freeName(List.of("default"))).isEqualTo("cluster2");
-        assertThat(NewCluster.freeName(List.of("default", "cluster2", "demo")))
-                .isEqualTo("cluster3");
+        assertThat(NewCluster.freeName(List.of("default", "cluster2", "demo"))).isEqualTo("cluster3");
     }
 
     @Test

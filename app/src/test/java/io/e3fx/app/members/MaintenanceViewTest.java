@@ -88,23 +88,21 @@ class MaintenanceViewTest {
     void theSizesBeforeAndAfterAreTold(FxRobot robot) {
         show(robot);
         robot.interact(model::defragment);
-        assertThat(shows(robot, "etcd2: 20.0 MB \u2192 500 kB.   etcd1: 20.0 MB")).isTrue();
+        assertThat(shows(robot, "etcd2: 20.0 MB \u2192 500 kB.   etcd1: 20.0 MB"))
+                .isTrue();
     }
 
     private void show(FxRobot robot) {
         ClusterView cluster =
-                new ClusterView(
-                        List.of(member(1, Standing.LEADER), member(2, Standing.FOLLOWER)),
-                        Optional.empty());
+                new ClusterView(List.of(member(1, Standing.LEADER), member(2, Standing.FOLLOWER)), Optional.empty());
         Texts texts = Texts.load();
         robot.interact(() -> {
-            model =
-                    new MaintenanceViewModel(
-                            new ClusterMaintenance(members, members),
-                            () -> cluster,
-                            new Background(Runnable::run, new FxMailbox(Platform::runLater)),
-                            texts,
-                            new ProblemTexts(texts::get));
+            model = new MaintenanceViewModel(
+                    new ClusterMaintenance(members, members),
+                    () -> cluster,
+                    new Background(Runnable::run, new FxMailbox(Platform::runLater)),
+                    texts,
+                    new ProblemTexts(texts::get));
             view = new MaintenanceView(model, isReadOnly, asked::add, texts);
             stage.setScene(new Scene(view, 1000, 400));
             stage.show();

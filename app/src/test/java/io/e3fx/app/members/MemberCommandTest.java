@@ -19,11 +19,7 @@ class MemberCommandTest {
     @Test
     void aMemberThatDoesNotRunCanBeStartedReadWipedAndRemoved() {
         assertThat(MemberCommand.possible(Optional.of(ProcessState.FAILED), Standing.DOWN))
-                .containsExactly(
-                        MemberCommand.START,
-                        MemberCommand.LOG,
-                        MemberCommand.WIPE,
-                        MemberCommand.REMOVE);
+                .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);
     }
 
     @Test

@@ -38,7 +38,9 @@ class MemberMenuTest {
     }
 
     private List<String> offered() {
-        return FxExtension.onFx(() ->
-                menu.getItems().stream().map(MenuItem::getId).filter(Objects::nonNull).toList());
+        return FxExtension.onFx(() -> menu.getItems().stream()
+                .map(MenuItem::getId)
+                .filter(Objects::nonNull)
+                .toList());
     }
 }

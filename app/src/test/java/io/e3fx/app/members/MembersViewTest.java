@@ -33,8 +33,7 @@ class MembersViewTest {
     private static final Instant DOWN = Instant.parse("2026-01-01T00:00:00Z");
 
     private final MembersViewModel model = new MembersViewModel(MemberActions.none());
-    private final ObjectProperty<CardsVisibility> visibility =
-            new SimpleObjectProperty<>(CardsVisibility.AS_FITS);
+    private final ObjectProperty<CardsVisibility> visibility = new SimpleObjectProperty<>(CardsVisibility.AS_FITS);
     private Instant now = DOWN;
     private Stage stage;
     private MembersView view;
@@ -44,13 +43,9 @@ class MembersViewTest {
         // A size that is given to the shared one stays for the tests behind.
         stage = new Stage();
         view = new MembersView(model, visibility, _ -> {}, _ -> {}, Texts.load(), () -> now);
-        model.accept(
-                List.of(
-                        new ClusterView(
-                                List.of(
-                                        member("etcd1", MemberView.Standing.LEADER),
-                                        member("etcd2", MemberView.Standing.DOWN)),
-                                Optional.empty())));
+        model.accept(List.of(new ClusterView(
+                List.of(member("etcd1", MemberView.Standing.LEADER), member("etcd2", MemberView.Standing.DOWN)),
+                Optional.empty())));
         stage.setScene(new Scene(new VBox(view)));
         stage.setWidth(1000);
         stage.setHeight(800);
@@ -100,8 +95,7 @@ class MembersViewTest {
         all.forEach(node -> node.getStyleClass().subscribe(changes::incrementAndGet));
         ClusterView same = model.clusterProperty().get();
 
-        robot.interact(
-                () -> model.accept(List.of(new ClusterView(same.members(), same.problem()))));
+        robot.interact(() -> model.accept(List.of(new ClusterView(same.members(), same.problem()))));
         robot.interact(view::tick);
 
         assertThat(all).hasSizeGreaterThan(20);
@@ -117,7 +111,9 @@ class MembersViewTest {
     }
 
     private static boolean shows(FxRobot robot, String text) {
-        return robot.lookup((Labeled label) -> text.equals(label.getText())).tryQuery().isPresent();
+        return robot.lookup((Labeled label) -> text.equals(label.getText()))
+                .tryQuery()
+                .isPresent();
     }
 
     private static MemberView member(String name, MemberView.Standing standing) {

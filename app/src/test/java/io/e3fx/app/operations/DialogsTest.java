@@ -37,17 +37,15 @@ import org.testfx.framework.junit5.Start;
 class DialogsTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
     private final Texts texts = Texts.load();
-    private final PageContext context =
-            new PageContext(
-                    background,
-                    texts,
-                    new ProblemTexts(texts::get),
-                    InstantSource.system(),
-                    new Drafts(Path.of("target", "drafts"), background),
-                    new ValueChoices());
+    private final PageContext context = new PageContext(
+            background,
+            texts,
+            new ProblemTexts(texts::get),
+            InstantSource.system(),
+            new Drafts(Path.of("target", "drafts"), background),
+            new ValueChoices());
     private Stage stage;
 
     @Start
@@ -60,16 +58,14 @@ class DialogsTest {
 
     @Test
     void tabGoesFromTheValueToTheNextField(FxRobot robot) {
-        robot.interact(() ->
-                new NewNodeDialog(
-                                stage,
-                                NewNodeDialog.Kind.KEY,
-                                new NewNodeDialog.Place(
-                                        "/", ClusterAccess.of(Endpoint.parseList("h:1"))),
-                                keys,
-                                context,
-                                _ -> {})
-                        .show());
+        robot.interact(() -> new NewNodeDialog(
+                        stage,
+                        NewNodeDialog.Kind.KEY,
+                        new NewNodeDialog.Place("/", ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        keys,
+                        context,
+                        _ -> {})
+                .show());
         robot.clickOn("#new-value").write("a").push(KeyCode.TAB);
         assertThat(robot.lookup("#new-value").queryAs(TextArea.class).getText()).isEqualTo("a");
         assertThat(robot.lookup("#new-from-file").query().isFocused()).isTrue();
@@ -80,16 +76,14 @@ class DialogsTest {
     @Test
     void aKeyInOrderIsNamedByTheCluster(FxRobot robot) {
         List<String> made = new ArrayList<>();
-        robot.interact(() ->
-                new NewNodeDialog(
-                                stage,
-                                NewNodeDialog.Kind.IN_ORDER,
-                                new NewNodeDialog.Place(
-                                        "/queue", ClusterAccess.of(Endpoint.parseList("h:1"))),
-                                keys,
-                                context,
-                                made::add)
-                        .show());
+        robot.interact(() -> new NewNodeDialog(
+                        stage,
+                        NewNodeDialog.Kind.IN_ORDER,
+                        new NewNodeDialog.Place("/queue", ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        keys,
+                        context,
+                        made::add)
+                .show());
         robot.clickOn("#new-value").write("job").push(KeyCode.SHORTCUT, KeyCode.ENTER);
         assertThat(made).singleElement().asString().matches("/queue/\\d+");
         assertThat(keys.value(made.getFirst())).contains("job");
@@ -101,10 +95,8 @@ class DialogsTest {
             keys.put("/d/" + number, "1");
         }
         KeyNode directory = keys.node("/d").orElseThrow();
-        robot.interact(() ->
-                new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
-        assertThat(robot.lookup("#dialog-action").queryButton().getText())
-                .isEqualTo("Delete 5,000 keys");
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 5,000 keys");
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
     }
 
@@ -115,8 +107,7 @@ class DialogsTest {
         }
         KeyNode directory = keys.node("/d").orElseThrow();
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
-        robot.interact(
-                () -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
                 .contains("10,001 keys", "nothing in that directory is deleted");
     }

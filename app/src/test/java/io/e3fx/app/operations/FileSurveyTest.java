@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileSurveyTest {
 
-    private static final OperationLimits LIMITS =
-            new OperationLimits(new SubtreeReader.Bounds(100, 1000), 1, 4, 10);
+    private static final OperationLimits LIMITS = new OperationLimits(new SubtreeReader.Bounds(100, 1000), 1, 4, 10);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final FakeKeys keys = new FakeKeys();
 
@@ -60,7 +60,6 @@ class FileSurveyTest {
     private TransferSurvey.Result survey(String... names) {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
         FileSurvey survey = new FileSurvey(files, keys, LIMITS, () -> Instant.EPOCH);
-        return survey.survey(
-                Transfer.into(Transfer.Kind.COPY, survey.names(), "/t", '/'), () -> false, _ -> {});
+        return survey.survey(Transfer.into(Transfer.Kind.COPY, survey.names(), "/t", '/'), () -> false, _ -> {});
     }
 }

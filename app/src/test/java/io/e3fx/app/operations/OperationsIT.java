@@ -112,9 +112,7 @@ abstract class OperationsIT {
         other.set("/a/k", "theirs");
         other.set("/b/l", "newer");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
-        assertThat(report.failures())
-                .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder("/a/k", "/b/l");
+        assertThat(report.failures()).extracting(TaskFailure::key).containsExactlyInAnyOrder("/a/k", "/b/l");
         assertThat(other.get("/a/k").value().value()).contains("theirs");
         assertThat(other.get("/b/l").value().value()).contains("newer");
         assertThat(other.get("/a/l").value().value()).contains("1");
@@ -136,23 +134,14 @@ abstract class OperationsIT {
         other.set("/a/k", "v", new Ttl.Seconds(100));
         try (var watch = other.stream(Watch.subtree("/a"))) {
             KeyNode read = other.get("/a/k").value();
-            WriteResult refreshed =
-                    keys.write(
-                            new Write.Refresh(
-                                    "/a/k",
-                                    new Ttl.Seconds(500),
-                                    Optional.of(Condition.prevIndex(read.modifiedIndex()))));
+            WriteResult refreshed = keys.write(new Write.Refresh(
+                    "/a/k", new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modifiedIndex()))));
             assertThat(refreshed).isInstanceOf(WriteResult.Done.class);
             KeyNode after = other.get("/a/k").value();
             assertThat(after.value()).contains("v");
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-            assertThat(
-                            keys.write(
-                                    new Write.Refresh(
-                                            "/a/k",
-                                            new Ttl.Seconds(5),
-                                            Optional.of(
-                                                    Condition.prevIndex(read.modifiedIndex())))))
+            assertThat(keys.write(new Write.Refresh(
+                            "/a/k", new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modifiedIndex())))))
                     .isEqualTo(new WriteResult.Conflict());
             keys.save("/a/k", "v", Ttl.NONE, after.modifiedIndex());
             assertThat(watch.next().orElseThrow().node().expiration())
@@ -169,8 +158,7 @@ abstract class OperationsIT {
         assertThat(other.get("/a").value().ttl()).isPresent();
         assertThat(keys.write(new Write.Refresh("/a", new Ttl.Seconds(500), Optional.empty())))
                 .isInstanceOf(WriteResult.Done.class);
-        assertThat(other.get("/a").value().ttl().orElseThrow())
-                .isGreaterThan(Duration.ofSeconds(400));
+        assertThat(other.get("/a").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
         keys.write(new Write.UpdateDirectory("/a", Ttl.NONE));
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
@@ -181,16 +169,13 @@ abstract class OperationsIT {
         TransferPlan plan = plan(Kind.MOVE);
         try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"))) {
             TaskReport report =
-                    new TransferRun(nobody.keys(), plan, OnExisting.STOP, LIMITS, clock)
-                            .run(new Watcher(_ -> false));
+                    new TransferRun(nobody.keys(), plan, OnExisting.STOP, LIMITS, clock).run(new Watcher(_ -> false));
             assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
             assertThat(report.failures())
                     .first()
                     .isInstanceOfSatisfying(
                             TaskFailure.Failed.class,
-                            failed ->
-                                    assertThat(failed.problem())
-                                            .isInstanceOf(Problem.Unreachable.class));
+                            failed -> assertThat(failed.problem()).isInstanceOf(Problem.Unreachable.class));
         }
         assertThat(other.get("/a/k").value().value()).contains("1");
     }
@@ -202,34 +187,25 @@ abstract class OperationsIT {
         Undone undone = new Undone();
         Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
         ChangesViewModel changes =
-                new ChangesViewModel(
-                        keys, new TasksViewModel(background, clock), background, clock, _ -> {});
+                new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
         KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        assertThat(
-                        new TransferRun(together, plan(Kind.MOVE), OnExisting.STOP, LIMITS, clock)
-                                .run(new Watcher(_ -> false))
-                                .isAllDone())
+        assertThat(new TransferRun(together, plan(Kind.MOVE), OnExisting.STOP, LIMITS, clock)
+                        .run(new Watcher(_ -> false))
+                        .isAllDone())
                 .isTrue();
         other.set("/b/k", "theirs");
         changes.takeNext(Journal.Direction.UNDO, undone);
         assertThat(undone.reports).hasSize(1);
         assertThat(undone.reports.getFirst().failures())
-                .anySatisfy(failure ->
-                        assertThat(failure)
-                                .isInstanceOfSatisfying(
-                                        TaskFailure.Changed.class,
-                                        changed -> {
-                                            assertThat(changed.key()).isEqualTo("/b/k");
-                                            assertThat(changed.now().flatMap(KeyNode::value))
-                                                    .contains("theirs");
-                                        }));
-        assertThat(other.get("/b").value().nodes())
-                .extracting(KeyNode::key)
-                .containsExactly("/b/k");
+                .anySatisfy(failure -> assertThat(failure)
+                        .isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
+                            assertThat(changed.key()).isEqualTo("/b/k");
+                            assertThat(changed.now().flatMap(KeyNode::value)).contains("theirs");
+                        }));
+        assertThat(other.get("/b").value().nodes()).extracting(KeyNode::key).containsExactly("/b/k");
         assertThat(other.get("/b/k").value().value()).contains("theirs");
         assertThat(other.get("/a/k").value().value()).contains("1");
-        assertThat(other.get("/a/l").value().ttl().orElseThrow())
-                .isGreaterThan(Duration.ofSeconds(280));
+        assertThat(other.get("/a/l").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(280));
     }
 
     private static final class Undone implements ChangesViewModel.Talk {
@@ -262,19 +238,15 @@ abstract class OperationsIT {
 
     private TransferPlan plan(Kind kind) {
         TransferSurvey.Result result =
-                new TransferSurvey(keys, LIMITS, clock)
-                        .survey(Transfer.to(kind, "/a", "/b"), () -> false, _ -> {});
+                new TransferSurvey(keys, LIMITS, clock).survey(Transfer.to(kind, "/a", "/b"), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 
-    private TaskReport run(
-            TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
-        return new TransferRun(keys, plan, onExisting, LIMITS, clock)
-                .run(new Watcher(isCancelledAfter));
+    private TaskReport run(TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
+        return new TransferRun(keys, plan, onExisting, LIMITS, clock).run(new Watcher(isCancelledAfter));
     }
 
-    private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done)
-            implements Job.Monitor {
+    private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {
 
         Watcher(IntPredicate isCancelledAfter) {
             this(isCancelledAfter, new AtomicInteger());

@@ -14,7 +14,8 @@ class OutgoingFilesTest {
 
     private final FakeKeys cluster = new FakeKeys();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aKeyIsAFileWithItsValueAndADirectoryAFolder() throws Exception {

@@ -11,9 +11,7 @@ class RealEtcdOperationsIT extends OperationsIT {
 
     @Override
     OneMember startMember(Path folder) throws IOException {
-        assumeTrue(
-                OneMember.isEtcdInstalled(),
-                "the real etcd is not installed (Debian: etcd-server)");
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         return OneMember.ofEtcd(folder);
     }
 }

@@ -27,8 +27,7 @@ class TransferRunTest {
 
     private final FakeKeys keys = new FakeKeys();
     private Instant now = NOON;
-    private OperationLimits limits =
-            new OperationLimits(new SubtreeReader.Bounds(10, 100), 1, 5, 100);
+    private OperationLimits limits = new OperationLimits(new SubtreeReader.Bounds(10, 100), 1, 5, 100);
 
     @Test
     void aDirectoryIsMovedWithAllThatIsListedInIt() {
@@ -48,11 +47,9 @@ class TransferRunTest {
         move("/a", "/b", OnExisting.STOP);
         List<Write> writes = keys.takeWrites();
         assertThat(writes.subList(0, 3))
-                .allMatch(write ->
-                        write instanceof Write.Create || write instanceof Write.CreateDirectory);
+                .allMatch(write -> write instanceof Write.Create || write instanceof Write.CreateDirectory);
         assertThat(writes.subList(3, 6))
-                .allMatch(write ->
-                        write instanceof Write.DeleteIf || write instanceof Write.DeleteDirectory);
+                .allMatch(write -> write instanceof Write.DeleteIf || write instanceof Write.DeleteDirectory);
     }
 
     @Test
@@ -91,8 +88,7 @@ class TransferRunTest {
         TransferPlan plan = plan(Transfer.to(Kind.COPY, "/a", "/b"));
         assertThat(plan.items())
                 .extracting(item -> item.target() + " " + item.place())
-                .containsExactlyInAnyOrder(
-                        "/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
+                .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .contains(new TaskFailure.InTheWay("/b/d/x", keys.node("/b/d").orElseThrow()));
         assertThat(plan.keyCount()).isEqualTo(2);
@@ -105,7 +101,8 @@ class TransferRunTest {
         keys.put("/a", "a key");
         TransferPlan plan = plan(Transfer.to(Kind.COPY, "/x", "/a/b/c"));
         assertThat(plan.items())
-                .allSatisfy(item -> assertThat(item.existing().map(KeyNode::key)).contains("/a"));
+                .allSatisfy(
+                        item -> assertThat(item.existing().map(KeyNode::key)).contains("/a"));
         assertThat(plan.count(TransferPlan.Place.BLOCKED)).isEqualTo(2);
     }
 
@@ -145,8 +142,7 @@ class TransferRunTest {
     void cancellingBeforeAllIsCopiedRemovesNothing() {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
-        TaskReport report =
-                run(plan(Transfer.to(Kind.MOVE, "/a", "/b")), OnExisting.STOP, done -> done >= 2);
+        TaskReport report = run(plan(Transfer.to(Kind.MOVE, "/a", "/b")), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
@@ -169,8 +165,7 @@ class TransferRunTest {
         now = NOON.plusSeconds(10);
         keys.takeWrites();
         run(plan, OnExisting.STOP, _ -> false);
-        assertThat(keys.takeWrites().getFirst())
-                .isEqualTo(new Write.Create("/b", "1", new Ttl.Seconds(50)));
+        assertThat(keys.takeWrites().getFirst()).isEqualTo(new Write.Create("/b", "1", new Ttl.Seconds(50)));
     }
 
     @Test
@@ -178,8 +173,7 @@ class TransferRunTest {
         keys.write(new Write.Create("/a", "1", new Ttl.Seconds(60)));
         TransferPlan plan = plan(Transfer.to(Kind.MOVE, "/a", "/b"));
         now = NOON.plusSeconds(60);
-        assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
-                .containsExactly(new TaskFailure.RanOut("/a"));
+        assertThat(run(plan, OnExisting.STOP, _ -> false).failures()).containsExactly(new TaskFailure.RanOut("/a"));
         assertThat(keys.paths()).containsExactly("/a");
     }
 
@@ -193,11 +187,9 @@ class TransferRunTest {
         Transfer both = Transfer.into(Kind.COPY, List.of("/a", "/c"), "/t", '/');
         assertThat(survey(both)).isInstanceOf(TransferSurvey.Result.TooLarge.class);
         keys.put("/a/9", "");
-        assertThat(survey(Transfer.to(Kind.COPY, "/a", "/b")))
-                .isEqualTo(new TransferSurvey.Result.TooLarge(11));
+        assertThat(survey(Transfer.to(Kind.COPY, "/a", "/b"))).isEqualTo(new TransferSurvey.Result.TooLarge(11));
         keys.put("/d", "x".repeat(101));
-        assertThat(survey(Transfer.to(Kind.COPY, "/d", "/e")))
-                .isInstanceOf(TransferSurvey.Result.TooLarge.class);
+        assertThat(survey(Transfer.to(Kind.COPY, "/d", "/e"))).isInstanceOf(TransferSurvey.Result.TooLarge.class);
     }
 
     @Test
@@ -218,8 +210,7 @@ class TransferRunTest {
         var directory = keys.node("/d").orElseThrow();
         keys.put("/b", "theirs");
         TaskReport report =
-                new DeletionRun(keys, List.of(first, second, directory), limits)
-                        .run(new Watcher(_ -> false));
+                new DeletionRun(keys, List.of(first, second, directory), limits).run(new Watcher(_ -> false));
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
         assertThat(keys.paths()).containsExactly("/b");
@@ -230,10 +221,8 @@ class TransferRunTest {
         return run(plan(Transfer.to(Kind.MOVE, source, target)), onExisting, _ -> false);
     }
 
-    private TaskReport run(
-            TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
-        return new TransferRun(keys, plan, onExisting, limits, () -> now)
-                .run(new Watcher(isCancelledAfter));
+    private TaskReport run(TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
+        return new TransferRun(keys, plan, onExisting, limits, () -> now).run(new Watcher(isCancelledAfter));
     }
 
     private TransferPlan plan(Transfer transfer) {
@@ -244,8 +233,7 @@ class TransferRunTest {
         return new TransferSurvey(keys, limits, () -> now).survey(transfer, () -> false, _ -> {});
     }
 
-    private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done)
-            implements Job.Monitor {
+    private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {
 
         Watcher(IntPredicate isCancelledAfter) {
             this(isCancelledAfter, new AtomicInteger());

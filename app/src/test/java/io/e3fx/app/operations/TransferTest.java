@@ -12,7 +12,8 @@ class TransferTest {
 
     @Test
     void severalKeysKeepTheirNamesAndWhatLiesInAnotherGoesWithIt() {
-        assertThat(Transfer.into(Kind.MOVE, List.of("/a/b", "/a/b/c", "/d"), "/t", '/').routes())
+        assertThat(Transfer.into(Kind.MOVE, List.of("/a/b", "/a/b/c", "/d"), "/t", '/')
+                        .routes())
                 .containsExactly(new Route("/a/b", "/t/b"), new Route("/d", "/t/d"));
         assertThat(Transfer.into(Kind.COPY, List.of("/a/b"), "/", '/').routes())
                 .containsExactly(new Route("/a/b", "/b"));

@@ -34,14 +34,13 @@ class TtlDialogTest {
     void start(Stage stage) {
         Texts texts = Texts.load();
         Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
-        PageContext context =
-                new PageContext(
-                        background,
-                        texts,
-                        new ProblemTexts(texts::get),
-                        InstantSource.system(),
-                        new Drafts(Path.of("target", "drafts"), background),
-                        new ValueChoices());
+        PageContext context = new PageContext(
+                background,
+                texts,
+                new ProblemTexts(texts::get),
+                InstantSource.system(),
+                new Drafts(Path.of("target", "drafts"), background),
+                new ValueChoices());
         stage.setScene(new Scene(new Label("behind"), 400, 300));
         stage.show();
         new TtlDialog(
@@ -57,17 +56,14 @@ class TtlDialogTest {
     @Test
     void aTimeIsTypedAndSet(FxRobot robot) {
         robot.clickOn("#ttl-dialog-time").write("2 h").push(KeyCode.SHORTCUT, KeyCode.ENTER);
-        assertThat(decided)
-                .containsExactly(new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.TELL);
+        assertThat(decided).containsExactly(new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.TELL);
     }
 
     @Test
     void whatIsLeftIsExtendedWithoutWakingWatchers(FxRobot robot) {
         robot.clickOn("#ttl-dialog-extend").clickOn("#ttl-dialog-quiet");
         robot.clickOn("#ttl-dialog-time").write("90").clickOn("#dialog-action");
-        assertThat(decided)
-                .containsExactly(
-                        new TtlRun.Change.Longer(Duration.ofSeconds(90)), TtlRun.Notice.QUIET);
+        assertThat(decided).containsExactly(new TtlRun.Change.Longer(Duration.ofSeconds(90)), TtlRun.Notice.QUIET);
     }
 
     @Test

@@ -43,10 +43,7 @@ class TtlRunTest {
         run(new Change.To(HOUR), Notice.QUIET, "/a");
         assertThat(keys.takeWrites())
                 .containsExactly(
-                        new Write.Refresh(
-                                "/a",
-                                (Ttl.Seconds) Ttl.of(HOUR),
-                                Optional.of(Condition.prevIndex(1))));
+                        new Write.Refresh("/a", (Ttl.Seconds) Ttl.of(HOUR), Optional.of(Condition.prevIndex(1))));
     }
 
     @Test
@@ -55,15 +52,14 @@ class TtlRunTest {
         keys.put("/b", "2");
         keys.takeWrites();
         Instant end = keys.node("/a").flatMap(KeyNode::expiration).orElseThrow();
-        TaskReport report =
-                new TtlRun(
-                                keys,
-                                List.of("/a", "/b"),
-                                new Change.Longer(HOUR),
-                                Notice.TELL,
-                                OperationLimits.defaults(),
-                                InstantSource.fixed(end.minus(Duration.ofMinutes(10))))
-                        .run(new Quiet());
+        TaskReport report = new TtlRun(
+                        keys,
+                        List.of("/a", "/b"),
+                        new Change.Longer(HOUR),
+                        Notice.TELL,
+                        OperationLimits.defaults(),
+                        InstantSource.fixed(end.minus(Duration.ofMinutes(10))))
+                .run(new Quiet());
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Swap) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
@@ -93,8 +89,7 @@ class TtlRunTest {
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/gone", "/a");
         assertThat(report.failures())
-                .containsExactly(
-                        new TaskFailure.Changed("/gone", Optional.empty(), Optional.empty()));
+                .containsExactly(new TaskFailure.Changed("/gone", Optional.empty(), Optional.empty()));
         assertThat(report.doneCount()).isEqualTo(1);
     }
 
@@ -108,13 +103,7 @@ class TtlRunTest {
     }
 
     private TaskReport run(Change change, Notice notice, String... paths) {
-        return new TtlRun(
-                        keys,
-                        List.of(paths),
-                        change,
-                        notice,
-                        OperationLimits.defaults(),
-                        InstantSource.system())
+        return new TtlRun(keys, List.of(paths), change, notice, OperationLimits.defaults(), InstantSource.system())
                 .run(new Quiet());
     }
 

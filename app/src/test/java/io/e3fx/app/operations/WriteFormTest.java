@@ -47,38 +47,18 @@ class WriteFormTest {
         assertThat(fault("/k", "", "0", PrevExist.ANY)).isEqualTo(Fault.PREV_INDEX);
         assertThat(fault("/k", "", "x", PrevExist.ANY)).isEqualTo(Fault.PREV_INDEX);
         assertThat(fault("/k", "", "7", PrevExist.FALSE)).isEqualTo(Fault.CONDITIONS_IGNORED);
-        assertThat(fault("/k", "", "", PrevExist.ANY, Flag.REFRESH))
-                .isEqualTo(Fault.REFRESH_WITHOUT_TTL);
-        assertThat(fault("/k", "", "7", PrevExist.ANY, Flag.DIR))
-                .isEqualTo(Fault.DIRECTORY_COMPARED);
+        assertThat(fault("/k", "", "", PrevExist.ANY, Flag.REFRESH)).isEqualTo(Fault.REFRESH_WITHOUT_TTL);
+        assertThat(fault("/k", "", "7", PrevExist.ANY, Flag.DIR)).isEqualTo(Fault.DIRECTORY_COMPARED);
     }
 
     private static String curl(
-            Method method,
-            String ttl,
-            String prevIndex,
-            String prevValue,
-            PrevExist prevExist,
-            Flag... flags) {
-        Reading reading =
-                new WriteForm(
-                                method,
-                                "/k",
-                                "v",
-                                ttl,
-                                prevIndex,
-                                prevValue,
-                                prevExist,
-                                Set.of(flags))
-                        .read();
+            Method method, String ttl, String prevIndex, String prevValue, PrevExist prevExist, Flag... flags) {
+        Reading reading = new WriteForm(method, "/k", "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags)).read();
         return TEXT.curl(KeyRequests.of(((Reading.Ready) reading).write()));
     }
 
-    private static Fault fault(
-            String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
-        Reading reading =
-                new WriteForm(Method.PUT, key, "v", ttl, prevIndex, "", prevExist, Set.of(flags))
-                        .read();
+    private static Fault fault(String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
+        Reading reading = new WriteForm(Method.PUT, key, "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
         return ((Reading.Wrong) reading).fault();
     }
 }

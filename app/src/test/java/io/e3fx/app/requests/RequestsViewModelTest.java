@@ -82,8 +82,7 @@ class RequestsViewModelTest {
         return request(LoggedRequest.Origin.POLL, second, RawRequest.of("GET", "/v2/stats/self"));
     }
 
-    private static LoggedRequest request(
-            LoggedRequest.Origin origin, int second, RawRequest request) {
+    private static LoggedRequest request(LoggedRequest.Origin origin, int second, RawRequest request) {
         return new LoggedRequest(
                 Instant.ofEpochSecond(second),
                 origin,

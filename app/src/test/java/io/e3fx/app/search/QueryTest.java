@@ -27,33 +27,21 @@ class QueryTest {
         return node(key, Optional.empty(), Optional.empty(), 7);
     }
 
-    private static KeyNode node(
-            String key, Optional<String> value, Optional<Duration> ttl, long modifiedIndex) {
-        return new KeyNode(
-                key,
-                value,
-                value.isEmpty(),
-                ttl.map(Instant.EPOCH::plus),
-                ttl,
-                List.of(),
-                modifiedIndex,
-                1);
+    private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modifiedIndex) {
+        return new KeyNode(key, value, value.isEmpty(), ttl.map(Instant.EPOCH::plus), ttl, List.of(), modifiedIndex, 1);
     }
 
     private static Query words(String words, Place place) {
-        return new SearchInput("/", words, Case.IGNORED, Kind.WORDS, place, Choices.ANY)
-                .query('/', 0);
+        return new SearchInput("/", words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
     }
 
     private static Query expression(String words, Place place) {
-        return new SearchInput("/", words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY)
-                .query('/', 0);
+        return new SearchInput("/", words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
     }
 
     private static Query choices(Lifetime lifetime, Size size, Change change) {
         Choices choices = new Choices(lifetime, size, change);
-        return new SearchInput("/", "", Case.EXACT, Kind.WORDS, Place.NAMES, choices)
-                .query('/', 100);
+        return new SearchInput("/", "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
     }
 
     private static Optional<String> excerpt(Query query, KeyNode node) {
@@ -65,17 +53,18 @@ class QueryTest {
         Query config = words("CONFIG", Place.NAMES);
         assertThat(config.hit(directory("/app/config"))).isPresent();
         assertThat(config.hit(key("/app/config/url", "config"))).isEmpty();
-        assertThat(words("config/u", Place.NAMES).hit(key("/app/config/url", ""))).isPresent();
+        assertThat(words("config/u", Place.NAMES).hit(key("/app/config/url", "")))
+                .isPresent();
         assertThat(expression("^/app/.*l$", Place.NAMES).hit(key("/app/config/url", "")))
                 .isPresent();
-        assertThat(expression("CONFIG", Place.NAMES).hit(directory("/app/config"))).isEmpty();
+        assertThat(expression("CONFIG", Place.NAMES).hit(directory("/app/config")))
+                .isEmpty();
     }
 
     @Test
     void ofAValueThePartIsShownThatWasLookedFor() {
         Query port = words("port", Place.NAMES_AND_VALUES);
-        assertThat(excerpt(port, key("/db", "host=a\nport=5432\nuser=b")))
-                .contains("\u2026 port=5432 user=b");
+        assertThat(excerpt(port, key("/db", "host=a\nport=5432\nuser=b"))).contains("\u2026 port=5432 user=b");
         assertThat(excerpt(port, key("/db", "x".repeat(500) + "port=1")))
                 .contains("\u2026 " + "x".repeat(30) + "port=1");
         assertThat(excerpt(port, key("/port", "5432\n"))).contains("5432");
@@ -99,8 +88,10 @@ class QueryTest {
         assertThat(large.hit(stays)).isPresent();
         assertThat(large.hit(directory("/d"))).isEmpty();
         Query changed = choices(Lifetime.ANY, Size.ANY, Change.SINCE_OPENED);
-        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 100))).isEmpty();
-        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 101))).isPresent();
+        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 100)))
+                .isEmpty();
+        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 101)))
+                .isPresent();
     }
 
     @Test

@@ -44,8 +44,7 @@ class SearchViewModelTest {
     }
 
     private static SearchInput form(String directory, String words) {
-        return new SearchInput(
-                directory, words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
+        return new SearchInput(directory, words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {
@@ -102,11 +101,7 @@ class SearchViewModelTest {
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/new", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
-        Choices changed =
-                new Choices(
-                        SearchInput.Lifetime.ANY,
-                        SearchInput.Size.ANY,
-                        SearchInput.Change.SINCE_OPENED);
+        Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
         model.search(new SearchInput("/", "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         await(() -> hasEnded() && !model.hits().isEmpty());
         assertThat(found()).containsExactly("/new");
@@ -116,16 +111,12 @@ class SearchViewModelTest {
     void directoriesThatMayNotBeReadAreCountedAndOthersAreLookedAt() throws Exception {
         keys.put("/secret/needle", "");
         keys.put("/open/needle", "");
-        SearchViewModel user =
-                model(
-                        new Through(keys) {
-                            @Override
-                            public ReadResult list(String directory, Listing listing) {
-                                return directory.equals("/secret")
-                                        ? refused(directory)
-                                        : super.list(directory, listing);
-                            }
-                        });
+        SearchViewModel user = model(new Through(keys) {
+            @Override
+            public ReadResult list(String directory, Listing listing) {
+                return directory.equals("/secret") ? refused(directory) : super.list(directory, listing);
+            }
+        });
         user.search(form("/", "needle"));
         await(() -> !user.hits().isEmpty() && user.stateProperty().get() instanceof State.Ended);
         assertThat(user.stateProperty().get()).isEqualTo(new State.Ended(new End.Done(1)));
@@ -133,8 +124,7 @@ class SearchViewModelTest {
     }
 
     private static ReadResult refused(String directory) {
-        return FakeKeys.refused(ErrorCode.UNAUTHORIZED, directory)
-                        instanceof WriteResult.NotDone(var problem)
+        return FakeKeys.refused(ErrorCode.UNAUTHORIZED, directory) instanceof WriteResult.NotDone(var problem)
                 ? new ReadResult.Failed(problem)
                 : new ReadResult.Missing(0);
     }
@@ -142,21 +132,19 @@ class SearchViewModelTest {
     @Test
     void itStopsWhileAnAnswerComesInAndKeepsWhatItHas() throws Exception {
         CountDownLatch interrupted = new CountDownLatch(1);
-        SearchViewModel endless =
-                model(
-                        new Through(keys) {
-                            @Override
-                            public ReadResult list(String directory, Listing listing) {
-                                listing.begin();
-                                long number = 0;
-                                while (!Thread.currentThread().isInterrupted()) {
-                                    listing.child(key("/" + (number == 0 ? "needle" : number)));
-                                    number++;
-                                }
-                                interrupted.countDown();
-                                return new ReadResult.Missing(0);
-                            }
-                        });
+        SearchViewModel endless = model(new Through(keys) {
+            @Override
+            public ReadResult list(String directory, Listing listing) {
+                listing.begin();
+                long number = 0;
+                while (!Thread.currentThread().isInterrupted()) {
+                    listing.child(key("/" + (number == 0 ? "needle" : number)));
+                    number++;
+                }
+                interrupted.countDown();
+                return new ReadResult.Missing(0);
+            }
+        });
         endless.search(form("/", "needle"));
         await(() -> !endless.hits().isEmpty());
         endless.stop();
@@ -167,14 +155,12 @@ class SearchViewModelTest {
 
     @Test
     void aHalfTypedExpressionSaysSo() {
-        model.search(
-                new SearchInput("/", "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
+        model.search(new SearchInput("/", "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
         assertThat(model.stateProperty().get()).isInstanceOf(State.Wrong.class);
     }
 
     private static KeyNode key(String key) {
-        return new KeyNode(
-                key, Optional.of(""), false, Optional.empty(), Optional.empty(), List.of(), 1, 1);
+        return new KeyNode(key, Optional.of(""), false, Optional.empty(), Optional.empty(), List.of(), 1, 1);
     }
 
     private static class Through implements KeyAccess {

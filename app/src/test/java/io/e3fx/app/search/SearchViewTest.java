@@ -46,15 +46,9 @@ class SearchViewTest implements SearchView.Actions {
         keys.put("/app/two", "port=2");
         keys.put("/web/port", "3");
         Texts texts = Texts.load();
-        SearchViewModel model =
-                new SearchViewModel(
-                        new KeyScan(keys, Optional.empty()),
-                        "/",
-                        '/',
-                        new Background(threads, FxMailbox.onPulse()));
-        view =
-                new SearchView(
-                        model, texts, new ProblemTexts(texts::get), this, InstantSource.system());
+        SearchViewModel model = new SearchViewModel(
+                new KeyScan(keys, Optional.empty()), "/", '/', new Background(threads, FxMailbox.onPulse()));
+        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, InstantSource.system());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
     }
@@ -70,8 +64,7 @@ class SearchViewTest implements SearchView.Actions {
         robot.interact(() -> view.ask("/"));
         robot.write("port").push(KeyCode.ENTER);
         await(() -> table(robot).getItems().size() == 3);
-        assertThat(robot.lookup("#search-status").queryLabeled().getText())
-                .isEqualTo("3 found, 5 looked at");
+        assertThat(robot.lookup("#search-status").queryLabeled().getText()).isEqualTo("3 found, 5 looked at");
         assertThat(robot.lookup("#search-delete").query().isDisabled()).isTrue();
         robot.clickOn("/app/one");
         assertThat(done).containsExactly("open /app/one");
@@ -79,9 +72,7 @@ class SearchViewTest implements SearchView.Actions {
         robot.push(KeyCode.SHORTCUT, KeyCode.C).push(KeyCode.DELETE);
         assertThat(done)
                 .containsExactly(
-                        "open /app/one",
-                        "copy /app/one\tport=1\n/app/two\tport=2",
-                        "delete [/app/one, /app/two]");
+                        "open /app/one", "copy /app/one\tport=1\n/app/two\tport=2", "delete [/app/one, /app/two]");
     }
 
     @Test
@@ -107,11 +98,8 @@ class SearchViewTest implements SearchView.Actions {
         assertThat(listed(robot)).containsExactly("/late", "/soon");
         press(robot, "#search-keep");
         assertThat(done).endsWith("keep [/soon]");
-        robot.interact(() ->
-                view.accept(
-                        List.of(
-                                new WatchUpdate.Changed(keys.put("/soon", "")),
-                                new WatchUpdate.Changed(keys.expire("/late")))));
+        robot.interact(() -> view.accept(List.of(
+                new WatchUpdate.Changed(keys.put("/soon", "")), new WatchUpdate.Changed(keys.expire("/late")))));
         assertThat(listed(robot)).isEmpty();
     }
 
@@ -125,7 +113,8 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     private static List<String> listed(FxRobot robot) {
-        return FxExtension.onFx(() -> table(robot).getItems().stream().map(Hit::key).toList());
+        return FxExtension.onFx(
+                () -> table(robot).getItems().stream().map(Hit::key).toList());
     }
 
     @Test
@@ -142,8 +131,7 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
+        WaitForAsyncUtils.waitFor(10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
     }
 
     @Override

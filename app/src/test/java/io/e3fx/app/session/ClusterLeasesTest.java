@@ -23,13 +23,10 @@ class ClusterLeasesTest {
         for (long id = 1; id <= ClusterLeases.MOST + 5; id++) {
             cluster.put(id, Instant.EPOCH.plus(Duration.ofDays(1)));
         }
-        assertThat(cluster.leases().list())
-                .isInstanceOfSatisfying(
-                        Result.Done.class,
-                        done -> {
-                            ClusterLeases.Listed listed = (ClusterLeases.Listed) done.value();
-                            assertThat(listed.leases()).hasSize(ClusterLeases.MOST);
-                            assertThat(listed.leftOut()).isEqualTo(5);
-                        });
+        assertThat(cluster.leases().list()).isInstanceOfSatisfying(Result.Done.class, done -> {
+            ClusterLeases.Listed listed = (ClusterLeases.Listed) done.value();
+            assertThat(listed.leases()).hasSize(ClusterLeases.MOST);
+            assertThat(listed.leftOut()).isEqualTo(5);
+        });
     }
 }

@@ -20,14 +20,13 @@ class ClusterMaintenanceTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
     private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members);
-    private final ClusterView cluster =
-            new ClusterView(
-                    List.of(
-                            member(1, Standing.LEADER),
-                            member(2, Standing.DOWN),
-                            member(3, Standing.FOLLOWER),
-                            member(4, Standing.FOLLOWER)),
-                    Optional.empty());
+    private final ClusterView cluster = new ClusterView(
+            List.of(
+                    member(1, Standing.LEADER),
+                    member(2, Standing.DOWN),
+                    member(3, Standing.FOLLOWER),
+                    member(4, Standing.FOLLOWER)),
+            Optional.empty());
     private final List<Defragmented> done = new ArrayList<>();
 
     @Test
@@ -60,8 +59,7 @@ class ClusterMaintenanceTest {
         MemberView member = member(3, Standing.FOLLOWER);
         assertThat(maintenance.snapshot(member, file, endedAfter(1))).isEqualTo(new Result.Ended());
         members.refuses = true;
-        assertThat(maintenance.snapshot(member, file, endedAfter(9)))
-                .isInstanceOf(Result.Failed.class);
+        assertThat(maintenance.snapshot(member, file, endedAfter(9))).isInstanceOf(Result.Failed.class);
         assertThat(file).hasContent("before");
         members.refuses = false;
         assertThat(maintenance.snapshot(member, file, endedAfter(9))).isEqualTo(new Result.Done());

@@ -14,34 +14,19 @@ class ClusterViewTest {
 
     @Test
     void whoKnowsNoLeaderWhileOthersFollowOneIsIsolated() {
-        assertThat(
-                        standings(
-                                true,
-                                a(Standing.LEADER, 3),
-                                b(Standing.FOLLOWER, 3),
-                                c(Standing.LEADERLESS, 2)))
+        assertThat(standings(true, a(Standing.LEADER, 3), b(Standing.FOLLOWER, 3), c(Standing.LEADERLESS, 2)))
                 .containsExactly(Standing.LEADER, Standing.FOLLOWER, Standing.ISOLATED);
     }
 
     @Test
     void theLeaderOfAnOlderTermAndWhoFollowsItAreIsolated() {
-        assertThat(
-                        standings(
-                                false,
-                                a(Standing.LEADER, 2),
-                                b(Standing.FOLLOWER, 2),
-                                c(Standing.LEADER, 3)))
+        assertThat(standings(false, a(Standing.LEADER, 2), b(Standing.FOLLOWER, 2), c(Standing.LEADER, 3)))
                 .containsExactly(Standing.ISOLATED, Standing.ISOLATED, Standing.LEADER);
     }
 
     @Test
     void withoutALeaderNobodyIsIsolatedAndThereIsNoQuorum() {
-        assertThat(
-                        standings(
-                                false,
-                                a(Standing.LEADERLESS, 2),
-                                b(Standing.LEADERLESS, 2),
-                                c(Standing.DOWN, 0)))
+        assertThat(standings(false, a(Standing.LEADERLESS, 2), b(Standing.LEADERLESS, 2), c(Standing.DOWN, 0)))
                 .containsExactly(Standing.LEADERLESS, Standing.LEADERLESS, Standing.DOWN);
     }
 

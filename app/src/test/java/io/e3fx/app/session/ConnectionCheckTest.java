@@ -38,7 +38,8 @@ class ConnectionCheckTest {
     private static final Duration LIMIT = Duration.ofMillis(700);
     private static final char[] PASSWORD = "changeit".toCharArray();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final List<CheckResult> told = new ArrayList<>();
     private HttpServer server;
@@ -52,10 +53,8 @@ class ConnectionCheckTest {
 
     @Test
     void aHostThatIsUnknownFailsAtItsName() throws Exception {
-        CheckResult result =
-                check(ClusterAccess.of(Endpoint.parseList("http://no-such-host.invalid:1")));
-        assertThat(result.failure())
-                .contains(new ConnectionFinding.UnknownHost("no-such-host.invalid"));
+        CheckResult result = check(ClusterAccess.of(Endpoint.parseList("http://no-such-host.invalid:1")));
+        assertThat(result.failure()).contains(new ConnectionFinding.UnknownHost("no-such-host.invalid"));
         assertThat(result.step(CheckStep.TCP)).isEmpty();
         assertThat(result.next()).isEmpty();
     }
@@ -66,8 +65,7 @@ class ConnectionCheckTest {
         try (ServerSocket socket = new ServerSocket(0)) {
             port = socket.getLocalPort();
         }
-        CheckResult result =
-                check(ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:" + port)));
+        CheckResult result = check(ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:" + port)));
         assertThat(result.failure()).contains(new ConnectionFinding.Refused("127.0.0.1:" + port));
     }
 
@@ -79,8 +77,7 @@ class ConnectionCheckTest {
         assertThat(result.isUsable()).isTrue();
         assertThat(result.step(CheckStep.TLS)).contains(new CheckResult.Step.LeftOut());
         assertThat(told).hasSize(CheckStep.values().length);
-        assertThat(result.steps().values())
-                .noneMatch(step -> step instanceof CheckResult.Step.Warned);
+        assertThat(result.steps().values()).noneMatch(step -> step instanceof CheckResult.Step.Warned);
     }
 
     @Test
@@ -96,10 +93,8 @@ class ConnectionCheckTest {
         start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
         serve(Map.of());
         CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
-        assertThat(result.failure())
-                .contains(new ConnectionFinding.TlsServer("127.0.0.1:" + port()));
-        assertThat(result.step(CheckStep.TCP).orElseThrow())
-                .isInstanceOf(CheckResult.Step.Passed.class);
+        assertThat(result.failure()).contains(new ConnectionFinding.TlsServer("127.0.0.1:" + port()));
+        assertThat(result.step(CheckStep.TCP).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
     }
 
     @Test
@@ -126,8 +121,7 @@ class ConnectionCheckTest {
         start(secure(keys, false));
         serve(Map.of());
         assertThat(check(trusting(keys)).failure())
-                .contains(
-                        new ConnectionFinding.OtherName("127.0.0.1", List.of("etcd.example.org")));
+                .contains(new ConnectionFinding.OtherName("127.0.0.1", List.of("etcd.example.org")));
     }
 
     @Test
@@ -136,8 +130,7 @@ class ConnectionCheckTest {
         start(secure(keys, false));
         serve(Map.of());
         assertThat(check(ClusterAccess.of(List.of(endpoint("https")))).failure())
-                .hasValueSatisfying(finding ->
-                        assertThat(finding).isInstanceOf(ConnectionFinding.Expired.class));
+                .hasValueSatisfying(finding -> assertThat(finding).isInstanceOf(ConnectionFinding.Expired.class));
     }
 
     @Test
@@ -145,8 +138,7 @@ class ConnectionCheckTest {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, true));
         serve(Map.of());
-        assertThat(check(trusting(keys)).failure())
-                .contains(new ConnectionFinding.ClientCertificate());
+        assertThat(check(trusting(keys)).failure()).contains(new ConnectionFinding.ClientCertificate());
     }
 
     @Test
@@ -155,16 +147,14 @@ class ConnectionCheckTest {
         serve(Map.of("/v2/keys/", 404));
         CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
         assertThat(result.failure()).contains(new ConnectionFinding.V2Off("3.4.23"));
-        assertThat(result.step(CheckStep.VERSION).orElseThrow())
-                .isInstanceOf(CheckResult.Step.Passed.class);
+        assertThat(result.step(CheckStep.VERSION).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
     }
 
     @Test
     void aServerThatIsNoEtcdIsToldSo() throws Exception {
         start(plain());
         assertThat(check(ClusterAccess.of(List.of(endpoint("http")))).failure())
-                .hasValueSatisfying(finding ->
-                        assertThat(finding).isInstanceOf(ConnectionFinding.NotEtcd.class));
+                .hasValueSatisfying(finding -> assertThat(finding).isInstanceOf(ConnectionFinding.NotEtcd.class));
     }
 
     @Test
@@ -173,12 +163,8 @@ class ConnectionCheckTest {
         serve(Map.of("/v2/keys/", 401));
         ClusterAccess nobody = ClusterAccess.of(List.of(endpoint("http")));
         assertThat(check(nobody).failure()).contains(new ConnectionFinding.NeedsUser());
-        ClusterAccess somebody =
-                new ClusterAccess(
-                        nobody.endpoints(),
-                        Optional.of(new Credentials("ada", "x")),
-                        Optional.empty(),
-                        AddressMap.NONE);
+        ClusterAccess somebody = new ClusterAccess(
+                nobody.endpoints(), Optional.of(new Credentials("ada", "x")), Optional.empty(), AddressMap.NONE);
         assertThat(check(somebody).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
     }
 
@@ -193,19 +179,12 @@ class ConnectionCheckTest {
         assertThat(result.step(CheckStep.MEMBERS).orElseThrow())
                 .isInstanceOfSatisfying(
                         CheckResult.Step.Warned.class,
-                        warned ->
-                                assertThat(warned.finding())
-                                        .isEqualTo(
-                                                new ConnectionFinding.MembersElsewhere(
-                                                        List.of(
-                                                                new ConnectionFinding.Elsewhere(
-                                                                        "one",
-                                                                        elsewhere,
-                                                                        endpoint("http"))))));
+                        warned -> assertThat(warned.finding())
+                                .isEqualTo(new ConnectionFinding.MembersElsewhere(
+                                        List.of(new ConnectionFinding.Elsewhere("one", elsewhere, endpoint("http"))))));
 
         ClusterAccess mapped = access.with(new AddressMap(Map.of(elsewhere, endpoint("http"))));
-        assertThat(check(mapped).step(CheckStep.MEMBERS).orElseThrow())
-                .isInstanceOf(CheckResult.Step.Passed.class);
+        assertThat(check(mapped).step(CheckStep.MEMBERS).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
     }
 
     private CheckResult check(ClusterAccess access) throws InterruptedException {
@@ -227,7 +206,9 @@ class ConnectionCheckTest {
     }
 
     private void serve(Map<String, Integer> statuses) {
-        serve(statuses, endpoint(server instanceof HttpsServer ? "https" : "http").toString());
+        serve(
+                statuses,
+                endpoint(server instanceof HttpsServer ? "https" : "http").toString());
     }
 
     private void serve(Map<String, Integer> statuses, String advertised) {
@@ -246,20 +227,17 @@ class ConnectionCheckTest {
     }
 
     private void answer(Map<String, Integer> statuses, String path, String body) {
-        server.createContext(
-                path,
-                exchange -> {
-                    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-                    exchange.getResponseHeaders().add("Content-Type", "application/json");
-                    boolean isHead = exchange.getRequestMethod().equals("HEAD");
-                    exchange.sendResponseHeaders(
-                            statuses.getOrDefault(path, 200),
-                            isHead || bytes.length == 0 ? -1 : bytes.length);
-                    if (!isHead) {
-                        exchange.getResponseBody().write(bytes);
-                    }
-                    exchange.close();
-                });
+        server.createContext(path, exchange -> {
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            boolean isHead = exchange.getRequestMethod().equals("HEAD");
+            exchange.sendResponseHeaders(
+                    statuses.getOrDefault(path, 200), isHead || bytes.length == 0 ? -1 : bytes.length);
+            if (!isHead) {
+                exchange.getResponseBody().write(bytes);
+            }
+            exchange.close();
+        });
     }
 
     private static HttpServer plain() throws IOException {
@@ -267,22 +245,19 @@ class ConnectionCheckTest {
     }
 
     private static HttpServer secure(KeyStore keys, boolean asksClient) throws Exception {
-        KeyManagerFactory managers =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(keys, PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(managers.getKeyManagers(), trust(keys).getTrustManagers(), null);
-        HttpsServer server =
-                HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(
-                new HttpsConfigurator(context) {
-                    @Override
-                    public void configure(HttpsParameters parameters) {
-                        SSLParameters ssl = context.getDefaultSSLParameters();
-                        ssl.setNeedClientAuth(asksClient);
-                        parameters.setSSLParameters(ssl);
-                    }
-                });
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(context) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters ssl = context.getDefaultSSLParameters();
+                ssl.setNeedClientAuth(asksClient);
+                parameters.setSSLParameters(ssl);
+            }
+        });
         return server;
     }
 
@@ -301,8 +276,7 @@ class ConnectionCheckTest {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("it", keys.getCertificate("it"));
-        TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         return trust;
     }
@@ -312,30 +286,28 @@ class ConnectionCheckTest {
         Path file = folder.resolve("keys.p12");
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         assumeTrue(Files.isExecutable(keytool), "there is no keytool");
-        Process made =
-                new ProcessBuilder(
-                                Stream.of(
-                                                keytool.toString(),
-                                                "-genkeypair",
-                                                "-keystore",
-                                                file.toString(),
-                                                "-storepass",
-                                                "changeit",
-                                                "-alias",
-                                                "it",
-                                                "-keyalg",
-                                                "EC",
-                                                "-dname",
-                                                "CN=our test",
-                                                "-ext",
-                                                "san=" + name,
-                                                "-startdate",
-                                                (startsInDays - 1) + "d",
-                                                "-validity",
-                                                Integer.toString(days + 1))
-                                        .toList())
-                        .redirectErrorStream(true)
-                        .start();
+        Process made = new ProcessBuilder(Stream.of(
+                                keytool.toString(),
+                                "-genkeypair",
+                                "-keystore",
+                                file.toString(),
+                                "-storepass",
+                                "changeit",
+                                "-alias",
+                                "it",
+                                "-keyalg",
+                                "EC",
+                                "-dname",
+                                "CN=our test",
+                                "-ext",
+                                "san=" + name,
+                                "-startdate",
+                                (startsInDays - 1) + "d",
+                                "-validity",
+                                Integer.toString(days + 1))
+                        .toList())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(made.waitFor()).as(said).isZero();
         KeyStore keys = KeyStore.getInstance("PKCS12");

@@ -24,11 +24,8 @@ class EtcdKeysTest {
     void aKeyWhoseNameIsNoTextIsNotSaidToBeGone() throws IOException {
         assertThat(read("/a", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\"}"))
                 .isInstanceOf(ReadResult.Missing.class);
-        assertThat(
-                        sentence(
-                                read(
-                                        "/a\uFFFD",
-                                        "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\uFFFD\"}")))
+        assertThat(sentence(
+                        read("/a\uFFFD", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\uFFFD\"}")))
                 .startsWith("/a\uFFFD can not be asked for");
     }
 
@@ -36,18 +33,14 @@ class EtcdKeysTest {
     void whoMayNotReadIsNotAskedForAPassword() throws IOException {
         String refusal =
                 "{\"errorCode\":110,\"message\":\"The request requires user authentication\",\"cause\":\"Insufficient credentials\"}";
-        assertThat(sentence(read("/a", refusal)))
-                .startsWith("Not allowed")
-                .doesNotContain("password");
+        assertThat(sentence(read("/a", refusal))).startsWith("Not allowed").doesNotContain("password");
     }
 
     @Test
     void bytesThatTheV2ApiWouldChangeAreNotSent() throws IOException {
         String bytes = ByteText.of(new byte[] {(byte) 0xff});
         for (Write write :
-                List.of(
-                        new Write.Set("/a", bytes, Ttl.NONE),
-                        new Write.CreateDirectory("/" + bytes, Ttl.NONE))) {
+                List.of(new Write.Set("/a", bytes, Ttl.NONE), new Write.CreateDirectory("/" + bytes, Ttl.NONE))) {
             WriteResult result = ask("{}", keys -> keys.write(write));
             assertThat(result)
                     .isInstanceOfSatisfying(
@@ -67,23 +60,19 @@ class EtcdKeysTest {
     }
 
     private static <T> T ask(String answer, Function<EtcdKeys, T> question) throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    byte[] body = answer.getBytes(StandardCharsets.UTF_8);
-                    exchange.getResponseHeaders().add("Content-Type", "application/json");
-                    exchange.sendResponseHeaders(answer.contains("110") ? 401 : 404, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(answer.contains("110") ? 401 : 404, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
         server.start();
-        Endpoint endpoint = Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
+        Endpoint endpoint =
+                Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
         try (V2Client client = new V2Client(List.of(endpoint))) {
-            return question.apply(
-                    new EtcdKeys(
-                            client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/")));
+            return question.apply(new EtcdKeys(client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/")));
         } finally {
             server.stop(0);
         }

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /** Users and roles in memory that keep the contract of {@link AccountAccess}, asked by somebody who may do all. Thread-safe. */
 public final class FakeAccounts implements AccountAccess {
 
-    private static final Endpoint ENDPOINT = Endpoint.parseList("http://127.0.0.1:1").getFirst();
+    private static final Endpoint ENDPOINT =
+            Endpoint.parseList("http://127.0.0.1:1").getFirst();
 
     private final Map<String, TreeSet<String>> users = new TreeMap<>();
     private final Map<String, List<Permission>> roles = new TreeMap<>();
@@ -74,12 +75,12 @@ public final class FakeAccounts implements AccountAccess {
                 users.values().forEach(granted -> granted.remove(name));
             }
             case AccountChange.Allow(String role, Permission permission) ->
-                    roles.put(
-                            role,
-                            Stream.concat(others(role, permission), Stream.of(permission))
-                                    .toList());
+                roles.put(
+                        role,
+                        Stream.concat(others(role, permission), Stream.of(permission))
+                                .toList());
             case AccountChange.Forbid(String role, Permission permission) ->
-                    roles.put(role, others(role, permission).toList());
+                roles.put(role, others(role, permission).toList());
         }
     }
 
@@ -97,8 +98,6 @@ public final class FakeAccounts implements AccountAccess {
 
     private static RefusedException refusal(String message) {
         return new RefusedException(
-                new EtcdError(
-                        400, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty()),
-                ENDPOINT);
+                new EtcdError(400, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty()), ENDPOINT);
     }
 }

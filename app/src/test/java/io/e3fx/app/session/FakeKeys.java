@@ -134,9 +134,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
                     .filter(above -> above != null && !above.isDirectory())
                     .findFirst()
                     .<ReadResult>map(above ->
-                            new ReadResult.Failed(
-                                    new Problem.Refused(
-                                            error(ErrorCode.NOT_A_DIRECTORY, above.key()))))
+                            new ReadResult.Failed(new Problem.Refused(error(ErrorCode.NOT_A_DIRECTORY, above.key()))))
                     .orElseGet(() -> new ReadResult.Missing(etcdIndex));
         }
         listing.begin();
@@ -164,39 +162,33 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     private WriteResult done(Write write) {
         return switch (write) {
             case Write.Set w -> file(w.key(), () -> put(Action.SET, w.key(), w.value(), w.ttl()));
-            case Write.Create w ->
-                    absent(w.key(), () -> put(Action.CREATE, w.key(), w.value(), w.ttl()));
-            case Write.Update w ->
-                    there(w.key(), () -> put(Action.UPDATE, w.key(), w.value(), w.ttl()));
+            case Write.Create w -> absent(w.key(), () -> put(Action.CREATE, w.key(), w.value(), w.ttl()));
+            case Write.Update w -> there(w.key(), () -> put(Action.UPDATE, w.key(), w.value(), w.ttl()));
             case Write.Swap w ->
-                    holds(
-                            w.key(),
-                            Optional.of(w.condition()),
-                            () -> put(Action.COMPARE_AND_SWAP, w.key(), w.value(), w.ttl()));
+                holds(
+                        w.key(),
+                        Optional.of(w.condition()),
+                        () -> put(Action.COMPARE_AND_SWAP, w.key(), w.value(), w.ttl()));
             case Write.CreateInOrder w -> {
                 String key = w.key() + "/" + "%020d".formatted(etcdIndex + 1);
                 yield absent(key, () -> put(Action.CREATE, key, w.value(), w.ttl()));
             }
             case Write.Refresh w ->
-                    holds(
-                            w.key(),
-                            w.condition(),
-                            () -> put(Action.UPDATE, w.key(), nodes.get(w.key()).value(), w.ttl()));
+                holds(
+                        w.key(),
+                        w.condition(),
+                        () -> put(Action.UPDATE, w.key(), nodes.get(w.key()).value(), w.ttl()));
             case Write.CreateDirectory w ->
-                    absent(w.key(), () -> put(Action.CREATE, w.key(), Optional.empty(), w.ttl()));
-            case Write.SetDirectory w ->
-                    file(w.key(), () -> put(Action.SET, w.key(), Optional.empty(), w.ttl()));
+                absent(w.key(), () -> put(Action.CREATE, w.key(), Optional.empty(), w.ttl()));
+            case Write.SetDirectory w -> file(w.key(), () -> put(Action.SET, w.key(), Optional.empty(), w.ttl()));
             case Write.UpdateDirectory w -> there(w.key(), () -> updateDirectory(w));
             case Write.Delete w -> there(w.key(), () -> remove(Action.DELETE, w.key()));
             case Write.DeleteIf w ->
-                    holds(
-                            w.key(),
-                            Optional.of(w.condition()),
-                            () -> remove(Action.COMPARE_AND_DELETE, w.key()));
+                holds(w.key(), Optional.of(w.condition()), () -> remove(Action.COMPARE_AND_DELETE, w.key()));
             case Write.DeleteDirectory w ->
-                    nodes.keySet().stream().anyMatch(path -> path.startsWith(w.key() + "/"))
-                            ? refused(ErrorCode.DIRECTORY_NOT_EMPTY, w.key())
-                            : there(w.key(), () -> remove(Action.DELETE, w.key()));
+                nodes.keySet().stream().anyMatch(path -> path.startsWith(w.key() + "/"))
+                        ? refused(ErrorCode.DIRECTORY_NOT_EMPTY, w.key())
+                        : there(w.key(), () -> remove(Action.DELETE, w.key()));
             case Write.DeleteTree w -> there(w.key(), () -> remove(Action.DELETE, w.key()));
         };
     }
@@ -207,8 +199,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     private static EtcdError error(int code, String key) {
-        return new EtcdError(
-                400, OptionalInt.of(code), "refused", Optional.of(key), OptionalLong.of(1));
+        return new EtcdError(400, OptionalInt.of(code), "refused", Optional.of(key), OptionalLong.of(1));
     }
 
     private List<KeyNode> children(String directory) {
@@ -227,19 +218,14 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     private WriteResult absent(String key, java.util.function.Supplier<Event> write) {
-        return nodes.containsKey(key)
-                ? refused(ErrorCode.KEY_EXISTS, key)
-                : new WriteResult.Done(write.get());
+        return nodes.containsKey(key) ? refused(ErrorCode.KEY_EXISTS, key) : new WriteResult.Done(write.get());
     }
 
     private WriteResult there(String key, java.util.function.Supplier<Event> write) {
-        return nodes.containsKey(key)
-                ? new WriteResult.Done(write.get())
-                : refused(ErrorCode.KEY_NOT_FOUND, key);
+        return nodes.containsKey(key) ? new WriteResult.Done(write.get()) : refused(ErrorCode.KEY_NOT_FOUND, key);
     }
 
-    private WriteResult holds(
-            String key, Optional<Condition> condition, java.util.function.Supplier<Event> write) {
+    private WriteResult holds(String key, Optional<Condition> condition, java.util.function.Supplier<Event> write) {
         KeyNode node = nodes.get(key);
         if (node == null) {
             return refused(ErrorCode.KEY_NOT_FOUND, key);
@@ -247,15 +233,11 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         if (condition.isPresent() && node.isDirectory()) {
             return refused(ErrorCode.NOT_A_FILE, key);
         }
-        boolean holds =
-                condition
-                        .map(wanted ->
-                                (wanted.prevIndex().isEmpty()
-                                                || wanted.prevIndex().getAsLong()
-                                                        == node.modifiedIndex())
-                                        && (wanted.prevValue().isEmpty()
-                                                || wanted.prevValue().equals(node.value())))
-                        .orElse(true);
+        boolean holds = condition
+                .map(wanted -> (wanted.prevIndex().isEmpty()
+                                || wanted.prevIndex().getAsLong() == node.modifiedIndex())
+                        && (wanted.prevValue().isEmpty() || wanted.prevValue().equals(node.value())))
+                .orElse(true);
         return holds ? new WriteResult.Done(write.get()) : new WriteResult.Conflict();
     }
 
@@ -272,16 +254,8 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         Optional<KeyNode> before = node(key);
         long createdIndex = before.map(KeyNode::createdIndex).orElse(etcdIndex);
         Optional<Duration> left = ttl.time().map(time -> Duration.ofSeconds(time.seconds()));
-        KeyNode node =
-                new KeyNode(
-                        key,
-                        value,
-                        value.isEmpty(),
-                        left.map(EPOCH::plus),
-                        left,
-                        List.of(),
-                        etcdIndex,
-                        createdIndex);
+        KeyNode node = new KeyNode(
+                key, value, value.isEmpty(), left.map(EPOCH::plus), left, List.of(), etcdIndex, createdIndex);
         nodes.put(key, node);
         return told(new Event(action, node, before));
     }
@@ -296,10 +270,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         KeyNode before = nodes.get(update.key());
         Event event = put(Action.UPDATE, update.key(), Optional.empty(), update.ttl());
         KeyNode after = event.node();
-        nodes.put(
-                update.key(),
-                directory(
-                        update.key(), after.ttl(), before.modifiedIndex(), before.createdIndex()));
+        nodes.put(update.key(), directory(update.key(), after.ttl(), before.modifiedIndex(), before.createdIndex()));
         return event;
     }
 
@@ -307,29 +278,20 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         etcdIndex++;
         nodes.keySet().removeIf(path -> path.startsWith(key + "/"));
         Optional<KeyNode> before = Optional.ofNullable(nodes.remove(key));
-        KeyNode node =
-                new KeyNode(
-                        key,
-                        Optional.empty(),
-                        before.filter(KeyNode::isDirectory).isPresent(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        etcdIndex,
-                        1);
+        KeyNode node = new KeyNode(
+                key,
+                Optional.empty(),
+                before.filter(KeyNode::isDirectory).isPresent(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                etcdIndex,
+                1);
         return told(new Event(action, node, before));
     }
 
-    private static KeyNode directory(
-            String key, Optional<Duration> ttl, long modifiedIndex, long createdIndex) {
+    private static KeyNode directory(String key, Optional<Duration> ttl, long modifiedIndex, long createdIndex) {
         return new KeyNode(
-                key,
-                Optional.empty(),
-                true,
-                ttl.map(EPOCH::plus),
-                ttl,
-                List.of(),
-                modifiedIndex,
-                createdIndex);
+                key, Optional.empty(), true, ttl.map(EPOCH::plus), ttl, List.of(), modifiedIndex, createdIndex);
     }
 }

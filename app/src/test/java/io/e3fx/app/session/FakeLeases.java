@@ -17,7 +17,8 @@ import java.util.TreeMap;
 /** Leases in memory that keep the contract of {@link LeaseAccess}. None ends by itself. Thread-safe. */
 public final class FakeLeases implements LeaseAccess {
 
-    private static final Endpoint ENDPOINT = Endpoint.parseList("http://127.0.0.1:1").getFirst();
+    private static final Endpoint ENDPOINT =
+            Endpoint.parseList("http://127.0.0.1:1").getFirst();
 
     private final TreeMap<Long, Lease> leases = new TreeMap<>();
     private int lostAnswers;
@@ -67,7 +68,9 @@ public final class FakeLeases implements LeaseAccess {
     @Override
     public synchronized Optional<Lease> ofKey(String key) throws EtcdException {
         answer();
-        return leases.values().stream().filter(lease -> lease.keys().contains(key)).findFirst();
+        return leases.values().stream()
+                .filter(lease -> lease.keys().contains(key))
+                .findFirst();
     }
 
     @Override

@@ -50,38 +50,21 @@ class PastKeysTest {
     }
 
     private PastKeys found(long compacted) {
-        KeyHistory told =
-                (_, _, sink) -> {
-                    history.forEach(sink);
-                    return compacted;
-                };
+        KeyHistory told = (_, _, sink) -> {
+            history.forEach(sink);
+            return compacted;
+        };
         return new PastKeys(new OneKey(), told);
     }
 
     private void deleted(String key, long index) {
         KeyNode gone =
-                new KeyNode(
-                        key,
-                        Optional.empty(),
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        index,
-                        0);
+                new KeyNode(key, Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), index, 0);
         history.add(new Event(Action.DELETE, gone, Optional.of(node(key, "v", index - 1))));
     }
 
     private static KeyNode node(String key, String value, long index) {
-        return new KeyNode(
-                key,
-                Optional.of(value),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                index,
-                index);
+        return new KeyNode(key, Optional.of(value), false, Optional.empty(), Optional.empty(), List.of(), index, index);
     }
 
     private static List<String> keys(PastKeys.Result result) {
@@ -91,7 +74,9 @@ class PastKeysTest {
 
     private static List<String> values(PastKeys.Result result) {
         return ((PastKeys.Result.Found) result)
-                .changes().stream().map(event -> event.node().value().orElseThrow()).toList();
+                .changes().stream()
+                        .map(event -> event.node().value().orElseThrow())
+                        .toList();
     }
 
     /** Keys of which one is there. */

@@ -19,8 +19,7 @@ class RequestLogTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:01Z");
 
     private final List<LoggedRequest> logged = new ArrayList<>();
-    private final RequestLog log =
-            new RequestLog(LoggedRequest.Origin.ACTION, () -> NOW, logged::add);
+    private final RequestLog log = new RequestLog(LoggedRequest.Origin.ACTION, () -> NOW, logged::add);
 
     @Test
     void aRequestIsKeptWithItsStatusMemberAndTime() {
@@ -52,29 +51,19 @@ class RequestLogTest {
         String body = "{\"key\":\"AA==\",\"keys_only\":true}";
         log.ended(exchange("POST", "/v3/kv/range", Optional.of(body)));
         log.ended(exchange("GET", "/v2/keys/_e3fx?quorum=true", Optional.empty()));
-        assertThat(logged)
-                .extracting(LoggedRequest::origin)
-                .containsOnly(LoggedRequest.Origin.POLL);
+        assertThat(logged).extracting(LoggedRequest::origin).containsOnly(LoggedRequest.Origin.POLL);
     }
 
     @Test
     void thePasswordOfAUserIsNotKeptAndTheRequestNotRepeatable() {
-        log.ended(
-                exchange(
-                        "PUT",
-                        "/v2/auth/users/u",
-                        Optional.of("{\"user\":\"u\",\"password\":\"secret\"}")));
+        log.ended(exchange("PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\":\"secret\"}")));
         assertThat(logged.getFirst().toString()).doesNotContain("secret");
         assertThat(logged.getFirst().isRepeatable()).isFalse();
     }
 
     @Test
     void aBodyThatIsTooLargeIsLeftOut() {
-        log.ended(
-                exchange(
-                        "PUT",
-                        "/v2/keys/a",
-                        Optional.of("value=" + "x".repeat(RequestLog.LONGEST_BODY))));
+        log.ended(exchange("PUT", "/v2/keys/a", Optional.of("value=" + "x".repeat(RequestLog.LONGEST_BODY))));
         assertThat(logged.getFirst().request().body()).isEmpty();
         assertThat(logged.getFirst().isRepeatable()).isFalse();
     }
@@ -93,8 +82,7 @@ class RequestLogTest {
             ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, 1000 + i, "n" + i)));
         }
         assertThat(ring.actions()).hasSize(RequestRing.MOST);
-        assertThat(ring.actions().getFirst().request().bodyText())
-                .contains("value=n" + (RequestRing.MOST - 1));
+        assertThat(ring.actions().getFirst().request().bodyText()).contains("value=n" + (RequestRing.MOST - 1));
     }
 
     @Test

@@ -28,10 +28,9 @@ class RetryingKeysTest {
         assertThat(keys.write(swap))
                 .isInstanceOfSatisfying(
                         WriteResult.Done.class,
-                        done ->
-                                assertThat(done.event().prevNode().orElseThrow().value())
-                                        .as("what undoing needs")
-                                        .contains("old"));
+                        done -> assertThat(done.event().prevNode().orElseThrow().value())
+                                .as("what undoing needs")
+                                .contains("old"));
         assertThat(cluster.takeWrites()).hasSize(1);
     }
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The watch of a session on the real etcd. */
 class SessionIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
     private RealEtcd etcd;
@@ -42,13 +43,7 @@ class SessionIT {
         etcd = RealEtcd.in(folder);
         List<Endpoint> endpoints = List.of(Endpoint.parse(etcd.url()));
         other = new V2Client(endpoints);
-        session =
-                new Session(
-                        ClusterAccess.of(endpoints),
-                        updates::add,
-                        _ -> {},
-                        _ -> {},
-                        InstantSource.system());
+        session = new Session(ClusterAccess.of(endpoints), updates::add, _ -> {}, _ -> {}, InstantSource.system());
     }
 
     @AfterEach
@@ -93,13 +88,11 @@ class SessionIT {
         WriteResult created = keys.create("/k", "1", Ttl.NONE);
         long modifiedIndex = ((WriteResult.Done) created).event().node().modifiedIndex();
         other.set("/k", "2");
-        assertThat(keys.save("/k", "3", Ttl.NONE, modifiedIndex))
-                .isEqualTo(new WriteResult.Conflict());
+        assertThat(keys.save("/k", "3", Ttl.NONE, modifiedIndex)).isEqualTo(new WriteResult.Conflict());
         assertThat(keys.create("/k/below", "", Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteResult.NotDone.class,
-                        notDone ->
-                                assertThat(notDone.problem()).isInstanceOf(Problem.Refused.class));
+                        notDone -> assertThat(notDone.problem()).isInstanceOf(Problem.Refused.class));
     }
 
     private long awaitLive() throws InterruptedException {
@@ -139,13 +132,11 @@ class SessionIT {
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
         ClusterAccess root = as("root", "pw");
         try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
-            String guest =
-                    "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
+            String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
         assertThat(check(nobody).failure()).contains(new ConnectionFinding.NeedsUser());
-        assertThat(check(as("root", "no")).failure())
-                .contains(new ConnectionFinding.WrongUser("root", "/"));
+        assertThat(check(as("root", "no")).failure()).contains(new ConnectionFinding.WrongUser("root", "/"));
         assertThat(check(root).isUsable()).isTrue();
     }
 
@@ -155,31 +146,21 @@ class SessionIT {
         awaitLive();
         session.keys().create("/app/a", "1", Ttl.NONE);
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
-        String role =
-                "{\"role\":\"app\",\"permissions\":{\"kv\":{\"read\":[\"/app/*\"],\"write\":[\"/app/*\"]}}}";
+        String role = "{\"role\":\"app\",\"permissions\":{\"kv\":{\"read\":[\"/app/*\"],\"write\":[\"/app/*\"]}}}";
         ok(json("PUT", "/v2/auth/roles/app", role), session);
         String user = "{\"user\":\"ada\",\"password\":\"s3cret\",\"roles\":[\"app\"]}";
         ok(json("PUT", "/v2/auth/users/ada", user), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
-        try (Session admin =
-                new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
-            String guest =
-                    "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
+        try (Session admin = new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
+            String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
         ClusterAccess all = as("ada", "s3cret");
         assertThat(check(all).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
         assertThat(check(all.startingAt("/app")).isUsable()).isTrue();
-        assertThat(check(all.startingAt("/app/none")).failure())
-                .contains(new ConnectionFinding.NoStart("/app/none"));
+        assertThat(check(all.startingAt("/app/none")).failure()).contains(new ConnectionFinding.NoStart("/app/none"));
         BlockingQueue<WatchUpdate> told = new LinkedBlockingQueue<>();
-        try (Session here =
-                new Session(
-                        all.startingAt("/app"),
-                        told::add,
-                        _ -> {},
-                        _ -> {},
-                        InstantSource.system())) {
+        try (Session here = new Session(all.startingAt("/app"), told::add, _ -> {}, _ -> {}, InstantSource.system())) {
             assertThat(here.keys().read("/app")).isInstanceOf(ReadResult.Found.class);
             here.start();
             here.keys().create("/app/b", "2", Ttl.NONE);
@@ -200,17 +181,16 @@ class SessionIT {
         BlockingQueue<LoggedRequest> sent = new LinkedBlockingQueue<>();
         session.start();
         awaitLive();
-        try (Session logged =
-                new Session(
-                        as("ada", "s3cret"),
-                        _ -> {},
-                        _ -> {},
-                        request -> {
-                            if (request.origin() == LoggedRequest.Origin.ACTION) {
-                                sent.add(request);
-                            }
-                        },
-                        InstantSource.system())) {
+        try (Session logged = new Session(
+                as("ada", "s3cret"),
+                _ -> {},
+                _ -> {},
+                request -> {
+                    if (request.origin() == LoggedRequest.Origin.ACTION) {
+                        sent.add(request);
+                    }
+                },
+                InstantSource.system())) {
             logged.keys().create("/logged", "it's \"this\"", Ttl.NONE);
             LoggedRequest request = sent.poll(5, TimeUnit.SECONDS);
             assertThat(request.status()).hasValue(201);
@@ -227,15 +207,11 @@ class SessionIT {
         session.start();
         awaitLive();
         ClusterAccess access = ClusterAccess.of(List.of(Endpoint.parse(etcd.url())));
-        try (ExecutorService interrupted =
-                Executors.newThreadPerTaskExecutor(task ->
-                        new Thread(() -> {
-                            Thread.currentThread().interrupt();
-                            task.run();
-                        }))) {
-            MemberPoll poll =
-                    new MemberPoll(
-                            other, access, interrupted, InstantSource.system(), _ -> {}, _ -> {});
+        try (ExecutorService interrupted = Executors.newThreadPerTaskExecutor(task -> new Thread(() -> {
+            Thread.currentThread().interrupt();
+            task.run();
+        }))) {
+            MemberPoll poll = new MemberPoll(other, access, interrupted, InstantSource.system(), _ -> {}, _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("told to its thread").isTrue();
         }
@@ -261,9 +237,8 @@ class SessionIT {
         assertThat(session.run(request))
                 .isInstanceOfSatisfying(
                         RunResult.Answered.class,
-                        answered ->
-                                assertThat(answered.reply().isSuccess())
-                                        .as("%s", answered)
-                                        .isTrue());
+                        answered -> assertThat(answered.reply().isSuccess())
+                                .as("%s", answered)
+                                .isTrue());
     }
 }

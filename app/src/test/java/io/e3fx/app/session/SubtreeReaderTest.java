@@ -18,17 +18,12 @@ class SubtreeReaderTest {
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "22");
         SubtreeReader.Result result = read("/a", FIVE);
-        assertThat(result)
-                .isInstanceOfSatisfying(
-                        SubtreeReader.Result.Read.class,
-                        read -> {
-                            assertThat(read.subtree().nodes())
-                                    .extracting(KeyNode::key)
-                                    .containsExactly("/a", "/a/b", "/a/d", "/a/b/c");
-                            assertThat(read.subtree().keyCount()).isEqualTo(2);
-                            assertThat(read.subtree().directoryCount()).isEqualTo(2);
-                            assertThat(read.subtree().valueBytes()).isEqualTo(3);
-                        });
+        assertThat(result).isInstanceOfSatisfying(SubtreeReader.Result.Read.class, read -> {
+            assertThat(read.subtree().nodes()).extracting(KeyNode::key).containsExactly("/a", "/a/b", "/a/d", "/a/b/c");
+            assertThat(read.subtree().keyCount()).isEqualTo(2);
+            assertThat(read.subtree().directoryCount()).isEqualTo(2);
+            assertThat(read.subtree().valueBytes()).isEqualTo(3);
+        });
         assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
     }
 
@@ -36,9 +31,8 @@ class SubtreeReaderTest {
     void aKeyIsASubtreeOfItsOwn() {
         keys.put("/k", "v");
         assertThat(read("/k", FIVE))
-                .isEqualTo(
-                        new SubtreeReader.Result.Read(
-                                new Subtree(List.of(keys.node("/k").orElseThrow()))));
+                .isEqualTo(new SubtreeReader.Result.Read(
+                        new Subtree(List.of(keys.node("/k").orElseThrow()))));
     }
 
     @Test
@@ -54,11 +48,9 @@ class SubtreeReaderTest {
     @Test
     void readingEndsWhenTheValuesAreLargerThanAllowed() {
         keys.put("/a/k", "\u00e9");
-        assertThat(read("/a", new SubtreeReader.Bounds(5, 2)))
-                .isInstanceOf(SubtreeReader.Result.Read.class);
+        assertThat(read("/a", new SubtreeReader.Bounds(5, 2))).isInstanceOf(SubtreeReader.Result.Read.class);
         keys.put("/a/l", "1");
-        assertThat(read("/a", new SubtreeReader.Bounds(5, 2)))
-                .isEqualTo(new SubtreeReader.Result.TooLarge(2));
+        assertThat(read("/a", new SubtreeReader.Bounds(5, 2))).isEqualTo(new SubtreeReader.Result.TooLarge(2));
     }
 
     @Test
@@ -78,8 +70,7 @@ class SubtreeReaderTest {
     void readingEndsWhenItIsToldTo() {
         keys.put("/a/b/c", "1");
         List<Integer> seen = new ArrayList<>();
-        SubtreeReader.Result result =
-                new SubtreeReader(keys, FIVE).read("/a", () -> !seen.isEmpty(), seen::add);
+        SubtreeReader.Result result = new SubtreeReader(keys, FIVE).read("/a", () -> !seen.isEmpty(), seen::add);
         assertThat(result).isEqualTo(new SubtreeReader.Result.Cancelled());
         assertThat(seen).containsExactly(2);
     }

@@ -17,17 +17,16 @@ class TtlRequestsTest {
         paths.forEach(path -> keys.put(path, "v"));
         assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
         assertThat(keys.takeReads()).hasSize(TtlRequests.MAX_PROBED_PATHS);
-        assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible()).isFalse();
+        assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible())
+                .isFalse();
     }
 
     @Test
     void theFirstExpiringKeyIsNamed() {
         keys.put("/a", "v");
         keys.create("/b", "v", new Ttl.Seconds(60));
-        assertThat(probe(List.of("/a", "/b")))
-                .isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
-        assertThat(probe(List.of("/b", "/a")))
-                .isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
+        assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
+        assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
     }
 
     private TtlRequests.Expiring probe(List<String> paths) {

@@ -42,11 +42,8 @@ class WatchLoopTest {
         member.setExecutor(threads);
         member.createContext("/v2/keys", this::answer);
         member.start();
-        client =
-                new V2Client(
-                        List.of(
-                                Endpoint.parse(
-                                        "http://127.0.0.1:" + member.getAddress().getPort())));
+        client = new V2Client(
+                List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())));
         loop = new WatchLoop(client, "/", updates::add, () -> Instant.EPOCH);
         threads.execute(loop);
     }
@@ -64,7 +61,8 @@ class WatchLoopTest {
         assertThat(next()).isEqualTo(new WatchUpdate.Reload(10));
         assertThat(next())
                 .isInstanceOfSatisfying(
-                        WatchUpdate.Live.class, live -> assertThat(live.etcdIndex()).isEqualTo(10));
+                        WatchUpdate.Live.class,
+                        live -> assertThat(live.etcdIndex()).isEqualTo(10));
     }
 
     @Test
@@ -137,10 +135,7 @@ class WatchLoopTest {
             return;
         }
         if (query.contains("quorum=true")) {
-            answer(
-                    exchange,
-                    404,
-                    "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
+            answer(exchange, 404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
             return;
         }
         String told = String.valueOf(history.poll());

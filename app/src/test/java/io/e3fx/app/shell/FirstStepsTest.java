@@ -21,7 +21,6 @@ class FirstStepsTest {
         Endpoint member = Endpoint.parse("http://127.0.0.1:2379");
         assertThat(FirstSteps.lines(ApiVersion.V3, member))
                 .contains("curl http://127.0.0.1:2379/v3/kv/range -d '{\"key\":\"aGVsbG8=\"}'");
-        assertThat(FirstSteps.lines(ApiVersion.V2, member))
-                .contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
+        assertThat(FirstSteps.lines(ApiVersion.V2, member)).contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
     }
 }

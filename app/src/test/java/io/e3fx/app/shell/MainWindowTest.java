@@ -52,7 +52,8 @@ class MainWindowTest {
                     + " 4711\". Its whole log is in /home/somebody/.local/share/e3fx/clusters/default/etcd2.log;"
                     + " \"e3fx wipe etcd2\" lets it begin anew.";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final ExecutorService executor = Background.virtualThreads();
     private final FakeControl control = new FakeControl();
@@ -69,22 +70,17 @@ class MainWindowTest {
         Logger.getLogger("").addHandler(warnings);
         Texts texts = Texts.load();
         Background background = new Background(executor, FxMailbox.onPulse());
-        PageContext context =
-                new PageContext(
-                        background,
-                        texts,
-                        new ProblemTexts(texts::get),
-                        InstantSource.system(),
-                        new Drafts(folder, background),
-                        new ValueChoices());
+        PageContext context = new PageContext(
+                background,
+                texts,
+                new ProblemTexts(texts::get),
+                InstantSource.system(),
+                new Drafts(folder, background),
+                new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);
-        clusters =
-                new LocalClusters(
-                        new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
+        clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
         local = clusters.usual();
-        SettingsStore memory =
-                new SettingsStore(
-                        new SettingsFile(folder), Settings.defaults(), background, _ -> {});
+        SettingsStore memory = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
         window = new MainWindow(stage, clusters, theme, memory, context);
         stage.setWidth(1000);
         stage.setHeight(640);
@@ -121,16 +117,14 @@ class MainWindowTest {
     @Test
     void theFirstPageShowsLinesAndPortsOfTheClusterThatIsThere(FxRobot robot) throws Exception {
         String address = FakeControl.ENDPOINTS.getFirst().toString();
-        await(() ->
-                robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
-                                .queryAll()
-                                .size()
-                        == 2);
-        await(() ->
-                robot.lookup((Label label) -> label.getText().startsWith("Client ports 1;"))
-                                .queryAll()
-                                .size()
-                        == 1);
+        await(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
+                        .queryAll()
+                        .size()
+                == 2);
+        await(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1;"))
+                        .queryAll()
+                        .size()
+                == 1);
     }
 
     @Test
@@ -150,8 +144,7 @@ class MainWindowTest {
         robot.interact(() -> {
             Window menu = Window.getWindows().getLast();
             assertThat(menu.getHeight()).isLessThan(500);
-            assertThat(menu.getScene().getRoot().lookupAll(".accelerator-text"))
-                    .hasSizeGreaterThan(6);
+            assertThat(menu.getScene().getRoot().lookupAll(".accelerator-text")).hasSizeGreaterThan(6);
         });
         assertThat(warnings.told).isEmpty();
     }
@@ -171,8 +164,7 @@ class MainWindowTest {
     }
 
     @Test
-    void whatNeedsAClusterIsNoCommandWithoutOneButItsShortcutIsListed(FxRobot robot)
-            throws Exception {
+    void whatNeedsAClusterIsNoCommandWithoutOneButItsShortcutIsListed(FxRobot robot) throws Exception {
         robot.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
         await(() -> !palette(robot).isEmpty());
         assertThat(palette(robot)).noneMatch(line -> line.title().equals("Save"));
@@ -205,10 +197,7 @@ class MainWindowTest {
             choose(robot, "#preferences-zoom", 150);
         });
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
-        await(() ->
-                saved().equals(
-                                new Settings.Preferences(
-                                        Settings.Appearance.DARK, 150, Settings.Language.CHINESE)));
+        await(() -> saved().equals(new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE)));
     }
 
     private Settings.Preferences saved() {
@@ -221,7 +210,8 @@ class MainWindowTest {
     }
 
     private static List<MenuCommand> palette(FxRobot robot) {
-        return List.copyOf(robot.lookup("#palette-list").<MenuCommand>queryListView().getItems());
+        return List.copyOf(
+                robot.lookup("#palette-list").<MenuCommand>queryListView().getItems());
     }
 
     private static Bounds bounds(FxRobot robot, String query) {
@@ -230,8 +220,7 @@ class MainWindowTest {
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                20, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
+        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
         WaitForAsyncUtils.waitForFxEvents();
     }
 

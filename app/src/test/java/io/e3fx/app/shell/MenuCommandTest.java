@@ -10,11 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class MenuCommandTest {
 
-    private static final List<MenuCommand> COMMANDS =
-            MenuCommand.of(
-                    List.of(
-                            menu("_File", "Copy path", "New key", "Start"),
-                            menu("\u952e(_K)", "Start", "Key of the other API")));
+    private static final List<MenuCommand> COMMANDS = MenuCommand.of(List.of(
+            menu("_File", "Copy path", "New key", "Start"), menu("\u952e(_K)", "Start", "Key of the other API")));
 
     @Test
     void eachCommandIsListedOnceWithItsMenuAsPeopleReadIt() {
@@ -36,7 +33,9 @@ class MenuCommandTest {
     }
 
     private static List<String> titles(String typed) {
-        return MenuCommand.matching(COMMANDS, typed).stream().map(MenuCommand::title).toList();
+        return MenuCommand.matching(COMMANDS, typed).stream()
+                .map(MenuCommand::title)
+                .toList();
     }
 
     /** With items that have no text, as the lines between groups. */

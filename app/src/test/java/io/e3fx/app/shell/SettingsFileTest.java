@@ -27,52 +27,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SettingsFileTest {
 
     private static final ColumnWidths COLUMNS =
-            new ColumnWidths(
-                    Map.of(ColumnWidths.Column.NAME, 210.5, ColumnWidths.Column.TTL, 90.0));
+            new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5, ColumnWidths.Column.TTL, 90.0));
 
-    private static final Connection ORDERS =
-            new Connection(
-                    "orders",
-                    "shop",
-                    Connection.Kind.TEST,
-                    Connection.Colour.RED,
-                    Optional.of(ApiVersion.V3),
-                    Connection.Secrets.KEYCHAIN,
-                    new ConnectForm(
-                            "https://a:2379,https://b:2379",
-                            "root",
-                            "",
-                            new ConnectForm.Files(
-                                    "C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF),
-                            "http://x:1 = http://y:1",
-                            "app",
-                            Set.of(WriteCaution.READ_ONLY),
-                            ':'));
+    private static final Connection ORDERS = new Connection(
+            "orders",
+            "shop",
+            Connection.Kind.TEST,
+            Connection.Colour.RED,
+            Optional.of(ApiVersion.V3),
+            Connection.Secrets.KEYCHAIN,
+            new ConnectForm(
+                    "https://a:2379,https://b:2379",
+                    "root",
+                    "",
+                    new ConnectForm.Files("C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF),
+                    "http://x:1 = http://y:1",
+                    "app",
+                    Set.of(WriteCaution.READ_ONLY),
+                    ':'));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void whatWasSavedIsLoaded() throws IOException {
-        Settings settings =
-                new Settings(
-                        new Settings.Preferences(
-                                Settings.Appearance.DARK, 150, Settings.Language.CHINESE),
-                        Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
-                        new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, CardsVisibility.FOLDED),
-                        Settings.Wrapping.OFF,
-                        new KnownClusters(
-                                List.of(ORDERS),
-                                List.of(ORDERS.named(""), ORDERS),
-                                List.of("http://a:1"),
-                                Map.of(
-                                        "id",
-                                        new OpenTabs(List.of("/a", "/ä/\"b"), Optional.of("/a"))),
-                                List.of("https://prod:2379"),
-                                Map.of(
-                                        "id",
-                                        new KnownClusters.Marks(
-                                                List.of("/marked", "/\u2060plain"),
-                                                List.of("/watched")))));
+        Settings settings = new Settings(
+                new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE),
+                Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
+                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, CardsVisibility.FOLDED),
+                Settings.Wrapping.OFF,
+                new KnownClusters(
+                        List.of(ORDERS),
+                        List.of(ORDERS.named(""), ORDERS),
+                        List.of("http://a:1"),
+                        Map.of("id", new OpenTabs(List.of("/a", "/ä/\"b"), Optional.of("/a"))),
+                        List.of("https://prod:2379"),
+                        Map.of(
+                                "id",
+                                new KnownClusters.Marks(List.of("/marked", "/\u2060plain"), List.of("/watched")))));
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
@@ -88,8 +80,7 @@ class SettingsFileTest {
         String left = text.substring(0, (int) (text.length() * part));
         Files.writeString(path, left);
         Path kept = folder.resolve("settings.json.damaged");
-        assertThat(file.load())
-                .isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.of(kept)));
+        assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.of(kept)));
         assertThat(kept).hasContent(left);
         file.save(Settings.defaults());
         assertThat(file.load().damaged()).isEmpty();
@@ -109,8 +100,7 @@ class SettingsFileTest {
             settings = settings.withRecent("http://other:" + number);
         }
         assertThat(settings.production()).containsExactly("https://a:1", "b");
-        assertThat(settings.withoutProduction(List.of("b")).production())
-                .containsExactly("https://a:1");
+        assertThat(settings.withoutProduction(List.of("b")).production()).containsExactly("https://a:1");
     }
 
     @Test
@@ -127,8 +117,9 @@ class SettingsFileTest {
 
     @Test
     void ofManyOrLongPathsOnlySoManyAreRemembered() {
-        List<String> many =
-                IntStream.range(0, OpenTabs.MOST_TABS + 1).mapToObj(n -> "/" + n).toList();
+        List<String> many = IntStream.range(0, OpenTabs.MOST_TABS + 1)
+                .mapToObj(n -> "/" + n)
+                .toList();
         assertThat(new OpenTabs(many, Optional.of("/0")).paths()).hasSize(OpenTabs.MOST_TABS);
         String tooLong = "/" + "x".repeat(OpenTabs.LONGEST_PATH);
         assertThat(new OpenTabs(List.of(tooLong), Optional.of(tooLong))).isEqualTo(OpenTabs.none());
@@ -137,58 +128,47 @@ class SettingsFileTest {
     /** Written by the version before connections were kept. */
     @Test
     void settingsOfAnEarlierVersionOpenWholeAndWhatIsNotKnownIsPassedOver() throws IOException {
-        Files.writeString(
-                folder.resolve("settings.json"),
-                """
+        Files.writeString(folder.resolve("settings.json"), """
                 {"version":1,"appearance":"DARK","wrapping":"OFF","treeDivider":0.25,"detailsDivider":0.75,\
                 "toolsDivider":0.5,"members":"FOLDED","columns":{"NAME":210.5},"x":10.0,"y":-20.0,"width":900.0,\
                 "height":700.0,"maximized":true,"recent":["http://a:2379","b"],"production":["http://p:2379"],\
                 "tabs":[{"cluster":"cdf818194e3a8c32","shown":"/a","paths":["/a","/b"]}],"new":{"a":[1,{}]}}\
                 """);
         assertThat(new SettingsFile(folder).load())
-                .isEqualTo(
-                        new SettingsFile.Loaded(
-                                new Settings(
-                                        new Settings.Preferences(
-                                                Settings.Appearance.DARK,
-                                                100,
-                                                Settings.Language.SYSTEM),
-                                        Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
-                                        new Settings.Dividers(
-                                                0.25,
-                                                0.75,
-                                                0.5,
-                                                new ColumnWidths(
-                                                        Map.of(ColumnWidths.Column.NAME, 210.5)),
-                                                CardsVisibility.FOLDED),
-                                        Settings.Wrapping.OFF,
-                                        new KnownClusters(
-                                                List.of(),
-                                                List.of(),
-                                                List.of("http://a:2379", "b"),
-                                                Map.of(
-                                                        "cdf818194e3a8c32",
-                                                        new OpenTabs(
-                                                                List.of("/a", "/b"),
-                                                                Optional.of("/a"))),
-                                                List.of("http://p:2379"),
-                                                Map.of())),
-                                Optional.empty()));
+                .isEqualTo(new SettingsFile.Loaded(
+                        new Settings(
+                                new Settings.Preferences(Settings.Appearance.DARK, 100, Settings.Language.SYSTEM),
+                                Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
+                                new Settings.Dividers(
+                                        0.25,
+                                        0.75,
+                                        0.5,
+                                        new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5)),
+                                        CardsVisibility.FOLDED),
+                                Settings.Wrapping.OFF,
+                                new KnownClusters(
+                                        List.of(),
+                                        List.of(),
+                                        List.of("http://a:2379", "b"),
+                                        Map.of(
+                                                "cdf818194e3a8c32",
+                                                new OpenTabs(List.of("/a", "/b"), Optional.of("/a"))),
+                                        List.of("http://p:2379"),
+                                        Map.of())),
+                        Optional.empty()));
     }
 
     @Test
     void passwordsAreNeverWritten() throws IOException {
-        Connection secret =
-                ORDERS.with(
-                        new ConnectForm(
-                                "http://a:1",
-                                "root",
-                                "s3cret",
-                                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON),
-                                "",
-                                "",
-                                Set.of(),
-                                '/'));
+        Connection secret = ORDERS.with(new ConnectForm(
+                "http://a:1",
+                "root",
+                "s3cret",
+                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON),
+                "",
+                "",
+                Set.of(),
+                '/'));
         KnownClusters known = KnownClusters.none().with(List.of(secret)).withOpen(List.of(secret));
         new SettingsFile(folder).save(Settings.defaults().with(known));
         assertThat(folder.resolve("settings.json")).content().doesNotContain("s3cret");
@@ -202,8 +182,7 @@ class SettingsFileTest {
     @Test
     void eachPlatformHasItsFolder() {
         Path home = Path.of("/home/u");
-        assertThat(SettingsFile.userFolder(Map.of(), "Linux", home))
-                .isEqualTo(home.resolve(".config/e3fx"));
+        assertThat(SettingsFile.userFolder(Map.of(), "Linux", home)).isEqualTo(home.resolve(".config/e3fx"));
         assertThat(SettingsFile.userFolder(Map.of("XDG_CONFIG_HOME", "/c"), "Linux", home))
                 .isEqualTo(Path.of("/c/e3fx"));
         assertThat(SettingsFile.userFolder(Map.of(), "Mac OS X", home))

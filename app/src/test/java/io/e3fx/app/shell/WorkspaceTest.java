@@ -49,7 +49,8 @@ class WorkspaceTest {
     /** Nothing listens there; the page is complete all the same. */
     private static final List<Endpoint> NOBODY = Endpoint.parseList("http://127.0.0.1:1");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final ExecutorService executor = Background.virtualThreads();
     private Workspace workspace;
@@ -62,29 +63,23 @@ class WorkspaceTest {
         theme = new Theme(Settings.Appearance.LIGHT);
         Texts texts = Texts.load();
         Background background = new Background(executor, FxMailbox.onPulse());
-        PageContext context =
-                new PageContext(
-                        background,
-                        texts,
-                        new ProblemTexts(texts::get),
-                        InstantSource.system(),
-                        new Drafts(folder, background),
-                        new ValueChoices());
-        ClusterViewModel cluster =
-                new ClusterViewModel(ClusterAccess.of(NOBODY), MemberActions.none(), context);
+        PageContext context = new PageContext(
+                background,
+                texts,
+                new ProblemTexts(texts::get),
+                InstantSource.system(),
+                new Drafts(folder, background),
+                new ValueChoices());
+        ClusterViewModel cluster = new ClusterViewModel(ClusterAccess.of(NOBODY), MemberActions.none(), context);
         workspace = new Workspace(cluster, memory(context), context, new NoDesk(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }
 
     private SettingsStore memory(PageContext context) {
-        return new SettingsStore(
-                new SettingsFile(folder),
-                Settings.defaults(),
-                context.background(),
-                warning -> {
-                    throw new AssertionError(warning);
-                });
+        return new SettingsStore(new SettingsFile(folder), Settings.defaults(), context.background(), warning -> {
+            throw new AssertionError(warning);
+        });
     }
 
     @AfterEach
@@ -100,12 +95,7 @@ class WorkspaceTest {
     @Test
     void everyCommandThatNeedsAClusterDoesSomethingOnItsPage() {
         MenuModel menu =
-                new MenuModel(
-                        workspace.texts(),
-                        theme,
-                        new MenuItem(),
-                        new SimpleObjectProperty<>(true),
-                        _ -> {});
+                new MenuModel(workspace.texts(), theme, new MenuItem(), new SimpleObjectProperty<>(true), _ -> {});
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
         needed.remove(AppCommand.CLOSE_TAB);
@@ -144,14 +134,12 @@ class WorkspaceTest {
         await(() -> workspace.lookup(".banner").isVisible());
         ToolPanes tools = (ToolPanes) workspace.lookup(".tool-panes");
         await(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
-        await(() ->
-                tools.getCenter().getBoundsInParent().getMaxY()
-                        <= tools.getBottom().getBoundsInParent().getMinY());
+        await(() -> tools.getCenter().getBoundsInParent().getMaxY()
+                <= tools.getBottom().getBoundsInParent().getMinY());
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
+        WaitForAsyncUtils.waitFor(10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
         WaitForAsyncUtils.waitForFxEvents();
     }
 

@@ -114,10 +114,9 @@ class KeyTabsTest {
 
     @Test
     void whenAllHaveDraftsTheOldestIsClosedAllTheSame() {
-        drafts =
-                IntStream.range(0, KeyTabs.MOST_TABS)
-                        .mapToObj(number -> "/" + number)
-                        .collect(java.util.stream.Collectors.toSet());
+        drafts = IntStream.range(0, KeyTabs.MOST_TABS)
+                .mapToObj(number -> "/" + number)
+                .collect(java.util.stream.Collectors.toSet());
         IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open("/" + number));
         model.show("/one more");
         assertThat(model.paths())
@@ -130,14 +129,13 @@ class KeyTabsTest {
     void titlesAreTheLastPartsWithAsMuchBeforeThemAsTellsThemApart() {
         List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(model::open);
         assertThat(model.tabsProperty().get().titles())
-                .isEqualTo(
-                        Map.of(
-                                "/", "/",
-                                "/a/x/name", "a/x/name",
-                                "/b/x/name", "b/x/name",
-                                "/b/y", "y",
-                                "/name", "name",
-                                "/b", "b"));
+                .isEqualTo(Map.of(
+                        "/", "/",
+                        "/a/x/name", "a/x/name",
+                        "/b/x/name", "b/x/name",
+                        "/b/y", "y",
+                        "/name", "name",
+                        "/b", "b"));
     }
 
     private List<String> tabs() {

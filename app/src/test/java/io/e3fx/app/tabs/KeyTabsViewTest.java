@@ -81,8 +81,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void theShownTabIsInSightAlsoAmongManyAndAllAreInAList(FxRobot robot) throws Exception {
-        robot.interact(() ->
-                IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
+        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
         awaitInSight("/directory/key19");
         assertThat(view.lookup("#all-tabs").isVisible()).isTrue();
         robot.interact(() -> model.show("/directory/key0"));
@@ -95,8 +94,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void theWheelGoesToOtherTabsAndStaysThere(FxRobot robot) throws Exception {
-        robot.interact(() ->
-                IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
+        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
         awaitInSight("/directory/key19");
         robot.moveTo(title("key19")).scroll(100, VerticalDirection.UP);
         awaitInSight("/directory/key0");
@@ -137,11 +135,10 @@ class KeyTabsViewTest implements KeyTabsView.Host {
         WaitForAsyncUtils.waitFor(
                 10,
                 TimeUnit.SECONDS,
-                () ->
-                        FxExtension.onFx(() -> {
-                            double left = handle.localToScene(0, 0).getX();
-                            return left >= -1 && left + handle.getLayoutBounds().getWidth() <= 400;
-                        }));
+                () -> FxExtension.onFx(() -> {
+                    double left = handle.localToScene(0, 0).getX();
+                    return left >= -1 && left + handle.getLayoutBounds().getWidth() <= 400;
+                }));
     }
 
     private String shown() {

@@ -16,8 +16,7 @@ class RestoredTabsTest {
     private final FakeKeys access = new FakeKeys();
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
     private final RestoredTabs returning =
-            new RestoredTabs(
-                    tabs, access, new Background(Runnable::run, new FxMailbox(Runnable::run)), "/");
+            new RestoredTabs(tabs, access, new Background(Runnable::run, new FxMailbox(Runnable::run)), "/");
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach

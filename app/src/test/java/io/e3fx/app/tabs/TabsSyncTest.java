@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Test;
 class TabsSyncTest {
 
     private final FakeKeys access = new FakeKeys();
-    private final Background background =
-            new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final KeyTreeViewModel keys =
-            new KeyTreeViewModel("/", access, background, Object::toString);
+    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final KeyTreeViewModel keys = new KeyTreeViewModel("/", access, background, Object::toString);
     private final EditorViewModel editor =
             new EditorViewModel(access, background, () -> Instant.EPOCH, keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
@@ -79,6 +77,7 @@ class TabsSyncTest {
         assertThat(editor.draftKeys()).containsExactly("/a/one");
         keys.select(Optional.of("/a/one"));
         assertThat(editor.stateProperty().get().typed()).contains("mine");
-        assertThat(tabs.tabsProperty().get().tab("/a/one").filter(Tab::isPinned)).isPresent();
+        assertThat(tabs.tabsProperty().get().tab("/a/one").filter(Tab::isPinned))
+                .isPresent();
     }
 }

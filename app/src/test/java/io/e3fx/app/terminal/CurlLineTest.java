@@ -21,23 +21,16 @@ class CurlLineTest {
 
     @Test
     void theLinesOfTheManualAreRead() {
-        assertThat(
-                        request(
-                                "curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello"
-                                        + " world\""))
+        assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))
                 .isEqualTo(RawRequest.ofKey("PUT", "/message").form("value", "Hello world"));
         assertThat(request("curl 'http://127.0.0.1:2379/v2/keys/foo?wait=true&waitIndex=7'"))
-                .isEqualTo(
-                        RawRequest.ofKey("GET", "/foo")
-                                .query("wait", "true")
-                                .query("waitIndex", "7"));
+                .isEqualTo(RawRequest.ofKey("GET", "/foo").query("wait", "true").query("waitIndex", "7"));
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/queue -XPOST -d value=Job1"))
                 .isEqualTo(RawRequest.ofKey("POST", "/queue").form("value", "Job1"));
         assertThat(request("curl http://h/v2/keys/foo?prevExist=false -XPUT -d value=three"))
-                .isEqualTo(
-                        RawRequest.ofKey("PUT", "/foo")
-                                .query("prevExist", "false")
-                                .form("value", "three"));
+                .isEqualTo(RawRequest.ofKey("PUT", "/foo")
+                        .query("prevExist", "false")
+                        .form("value", "three"));
         assertThat(request("curl -X DELETE localhost:2379/v2/keys/dir?recursive=true"))
                 .isEqualTo(RawRequest.ofKey("DELETE", "/dir").query("recursive", "true"));
     }
@@ -66,10 +59,7 @@ class CurlLineTest {
             })
     void aLineIsReadAsItIsCopiedFromATerminal(String line) {
         assertThat(request(line))
-                .isEqualTo(
-                        RawRequest.ofKey("GET", "/a")
-                                .query("wait", "true")
-                                .query("recursive", "true"));
+                .isEqualTo(RawRequest.ofKey("GET", "/a").query("wait", "true").query("recursive", "true"));
     }
 
     @Test
@@ -82,10 +72,7 @@ class CurlLineTest {
 
     @Test
     void quotesAreTakenAsAShellTakesThem() {
-        assertThat(
-                        request(
-                                "curl h/v2/keys/a -XPUT --data-urlencode 'value=it'\\''s $5 &"
-                                        + " \"more\"'"))
+        assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=it'\\''s $5 &" + " \"more\"'"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "it's $5 & \"more\""));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode \"value=a\\\"b\\\\c\\n\""))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "a\"b\\c\\n"));
@@ -95,42 +82,30 @@ class CurlLineTest {
     void dataOfAGetGoesIntoTheUrl() {
         assertThat(request("curl -G h/v2/keys/a -d recursive=true --data-urlencode sorted=true"))
                 .isEqualTo(
-                        RawRequest.ofKey("GET", "/a")
-                                .query("recursive", "true")
-                                .query("sorted", "true"));
+                        RawRequest.ofKey("GET", "/a").query("recursive", "true").query("sorted", "true"));
     }
 
     @Test
     void aJsonBodyIsNoForm() {
-        assertThat(
-                        request(
-                                "curl h/v2/members -H 'Content-Type: application/json' -d"
-                                        + " '{\"peerURLs\":[\"http://a=b&c\"]}'"))
-                .isEqualTo(
-                        new RawRequest(
-                                "POST",
-                                "/v2/members",
-                                new java.util.TreeMap<>(),
-                                Optional.of(
-                                        new RawRequest.Body.Json(
-                                                "{\"peerURLs\":[\"http://a=b&c\"]}"))));
+        assertThat(request("curl h/v2/members -H 'Content-Type: application/json' -d"
+                        + " '{\"peerURLs\":[\"http://a=b&c\"]}'"))
+                .isEqualTo(new RawRequest(
+                        "POST",
+                        "/v2/members",
+                        new java.util.TreeMap<>(),
+                        Optional.of(new RawRequest.Body.Json("{\"peerURLs\":[\"http://a=b&c\"]}"))));
     }
 
     @Test
     void whatDoesNotCountIsSaid() {
-        Result.Parsed parsed =
-                (Result.Parsed)
-                        CurlLine.parse(
-                                "curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'"
-                                        + " https://10.0.0.7:2379/v2/keys/");
-        assertThat(parsed.notes())
-                .containsExactlyInAnyOrder(Note.TLS, Note.USER, Note.OUTPUT, Note.HEADER);
+        Result.Parsed parsed = (Result.Parsed) CurlLine.parse(
+                "curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'" + " https://10.0.0.7:2379/v2/keys/");
+        assertThat(parsed.notes()).containsExactlyInAnyOrder(Note.TLS, Note.USER, Note.OUTPUT, Note.HEADER);
         assertThat(parsed.host()).isEqualTo("10.0.0.7:2379");
         assertThat(parsed.toString()).doesNotContain("secret");
         Result.Parsed piped = (Result.Parsed) CurlLine.parse("curl h/v2/keys/a | jq .");
         assertThat(piped.notes()).containsExactly(Note.OUTPUT);
-        Result.Parsed inUrl =
-                (Result.Parsed) CurlLine.parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
+        Result.Parsed inUrl = (Result.Parsed) CurlLine.parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
         assertThat(inUrl.notes()).containsExactly(Note.USER);
         assertThat(inUrl.toString()).doesNotContain("secret");
     }
@@ -173,27 +148,10 @@ class CurlLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "plain",
-                "it's",
-                "a b&c=d+e%41",
-                "@file",
-                "=x",
-                "-x",
-                "\\",
-                "\"$HOME`id`\"",
-                "ü😀\n\t",
-                ""
-            })
+    @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
     void whatIsCopiedAsCurlIsReadBackAsItWas(String value) {
-        RawRequest request =
-                KeyRequests.of(
-                        new Write.Swap(
-                                "/a b/" + (value.isEmpty() ? "x" : value),
-                                value,
-                                new Ttl.Seconds(5),
-                                Condition.prevIndex(7)));
+        RawRequest request = KeyRequests.of(new Write.Swap(
+                "/a b/" + (value.isEmpty() ? "x" : value), value, new Ttl.Seconds(5), Condition.prevIndex(7)));
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(CurlLine.parse(line))
                 .isInstanceOfSatisfying(
@@ -203,12 +161,12 @@ class CurlLineTest {
 
     @Test
     void whatIsCopiedOfTheV3ApiIsReadBackAsItWas() {
-        RawRequest request =
-                KeyRequests.of(ApiVersion.V3, new Write.Create("/it's", "\uDCFF\n", Ttl.NONE))
-                        .orElseThrow();
+        RawRequest request = KeyRequests.of(ApiVersion.V3, new Write.Create("/it's", "\uDCFF\n", Ttl.NONE))
+                .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(request(line)).isEqualTo(request);
-        assertThat(request("curl h/v3/kv/range -d '{\"key\":\"YQ==\"}'").isRead()).isTrue();
+        assertThat(request("curl h/v3/kv/range -d '{\"key\":\"YQ==\"}'").isRead())
+                .isTrue();
         assertThat(request.isRead()).isFalse();
     }
 

@@ -23,26 +23,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestTextTest {
 
-    private static final RequestText TEXT =
-            new RequestText(Endpoint.parse("http://127.0.0.1:2379"));
+    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379"));
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
     void simpleValuesAreWrittenAsPeopleTypeThem() {
         RawRequest request = set("/a/b", "world");
-        assertThat(TEXT.curl(request))
-                .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");
-        assertThat(TEXT.httpie(request))
-                .isEqualTo("http --form PUT http://127.0.0.1:2379/v2/keys/a/b value=world");
+        assertThat(TEXT.curl(request)).isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");
+        assertThat(TEXT.httpie(request)).isEqualTo("http --form PUT http://127.0.0.1:2379/v2/keys/a/b value=world");
         assertThat(TEXT.etcdctl(request)).contains(CTL + "set /a/b world");
     }
 
     @Test
     void whatTheShellWouldTakeApartIsQuoted() {
         assertThat(TEXT.curl(set("/it's", "a 'b' &c")))
-                .isEqualTo(
-                        "curl -L http://127.0.0.1:2379/v2/keys/it%27s -XPUT --data-urlencode"
-                                + " 'value=a '\\''b'\\'' &c'");
+                .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/it%27s -XPUT --data-urlencode"
+                        + " 'value=a '\\''b'\\'' &c'");
     }
 
     @Test
@@ -53,31 +49,16 @@ class RequestTextTest {
 
     @Test
     void aSwapNamesTheIndexThatWasReadAndKeepsTheTimeThatAKeyHasLeft() {
-        KeyNode node =
-                new KeyNode(
-                        "/a",
-                        Optional.of("0"),
-                        false,
-                        Optional.empty(),
-                        Optional.of(Duration.ofSeconds(90)),
-                        List.of(),
-                        7,
-                        7);
+        KeyNode node = new KeyNode(
+                "/a", Optional.of("0"), false, Optional.empty(), Optional.of(Duration.ofSeconds(90)), List.of(), 7, 7);
         assertThat(TEXT.curl(KeyRequests.save(node, "1")))
-                .isEqualTo(
-                        "curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d"
-                                + " ttl=90");
-        assertThat(TEXT.etcdctl(KeyRequests.save(node, "1")))
-                .contains(CTL + "set --swap-with-index 7 --ttl 90 /a 1");
+                .isEqualTo("curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d" + " ttl=90");
+        assertThat(TEXT.etcdctl(KeyRequests.save(node, "1"))).contains(CTL + "set --swap-with-index 7 --ttl 90 /a 1");
     }
 
     @Test
     void whatEtcdctlHasNoWordForIsAbsent() {
-        assertThat(
-                        TEXT.etcdctl(
-                                KeyRequests.of(
-                                        new Write.Refresh(
-                                                "/a", new Ttl.Seconds(5), Optional.empty()))))
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.Refresh("/a", new Ttl.Seconds(5), Optional.empty()))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
@@ -86,25 +67,22 @@ class RequestTextTest {
     @Test
     void everyKindOfRequestHasItsEtcdctlCommand() {
         Ttl ten = new Ttl.Seconds(10);
-        assertThat(
-                        List.of(
-                                        KeyRequests.read("/a"),
-                                        KeyRequests.list("/a"),
-                                        KeyRequests.subtree("/a"),
-                                        KeyRequests.watch("/a"),
-                                        KeyRequests.of(new Write.Create("/a", "-x", ten)),
-                                        KeyRequests.of(
-                                                new Write.CreateInOrder("/q", "x", Ttl.NONE)),
-                                        KeyRequests.of(new Write.CreateDirectory("/d", Ttl.NONE)),
-                                        KeyRequests.of(new Write.UpdateDirectory("/d", ten)),
-                                        KeyRequests.of(new Write.Delete("/a")),
-                                        KeyRequests.of(
-                                                new Write.DeleteIf("/a", Condition.prevIndex(5))),
-                                        KeyRequests.of(new Write.DeleteDirectory("/d")),
-                                        KeyRequests.of(new Write.DeleteTree("/d")))
-                                .stream()
-                                .map(request -> TEXT.etcdctl(request).orElseThrow())
-                                .map(line -> line.substring(CTL.length())))
+        assertThat(List.of(
+                                KeyRequests.read("/a"),
+                                KeyRequests.list("/a"),
+                                KeyRequests.subtree("/a"),
+                                KeyRequests.watch("/a"),
+                                KeyRequests.of(new Write.Create("/a", "-x", ten)),
+                                KeyRequests.of(new Write.CreateInOrder("/q", "x", Ttl.NONE)),
+                                KeyRequests.of(new Write.CreateDirectory("/d", Ttl.NONE)),
+                                KeyRequests.of(new Write.UpdateDirectory("/d", ten)),
+                                KeyRequests.of(new Write.Delete("/a")),
+                                KeyRequests.of(new Write.DeleteIf("/a", Condition.prevIndex(5))),
+                                KeyRequests.of(new Write.DeleteDirectory("/d")),
+                                KeyRequests.of(new Write.DeleteTree("/d")))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(CTL.length())))
                 .containsExactly(
                         "get /a",
                         "ls --sort /a",
@@ -122,36 +100,27 @@ class RequestTextTest {
 
     @Test
     void aUserIsNamedAndFilesOfTlsTooButNoPassword() {
-        RequestText secured =
-                new RequestText(
-                        Endpoint.parse("https://h:2379"),
-                        Optional.of("root"),
-                        Optional.of(
-                                new TlsFiles(
-                                        Optional.of(Path.of("/my ca.pem")),
-                                        Optional.of(Path.of("/c.pem")),
-                                        Optional.of(Path.of("/k.pem")))));
+        RequestText secured = new RequestText(
+                Endpoint.parse("https://h:2379"),
+                Optional.of("root"),
+                Optional.of(new TlsFiles(
+                        Optional.of(Path.of("/my ca.pem")),
+                        Optional.of(Path.of("/c.pem")),
+                        Optional.of(Path.of("/k.pem")))));
         RawRequest request = KeyRequests.read("/a");
-        assertThat(secured.curl(request))
-                .endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
+        assertThat(secured.curl(request)).endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
         assertThat(secured.httpie(request))
-                .startsWith(
-                        "http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
+                .startsWith("http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
         assertThat(secured.etcdctl(request))
-                .hasValueSatisfying(line ->
-                        assertThat(line)
-                                .contains(
-                                        "--username root --ca-file '/my ca.pem' --cert-file /c.pem"
-                                                + " --key-file /k.pem get"));
+                .hasValueSatisfying(line -> assertThat(line)
+                        .contains("--username root --ca-file '/my ca.pem' --cert-file /c.pem"
+                                + " --key-file /k.pem get"));
     }
 
     @Test
     void thePasswordOfAUserThatIsMadeIsNotShown() {
-        RawRequest request =
-                RawRequest.parse(
-                        "PUT",
-                        "/v2/auth/users/u",
-                        Optional.of("{\"user\":\"u\",\"password\" : \"se\\\"cret\",\"roles\":[]}"));
+        RawRequest request = RawRequest.parse(
+                "PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\" : \"se\\\"cret\",\"roles\":[]}"));
         assertThat(TEXT.curl(request)).contains("\"password\" : \"***\",\"roles\"");
         assertThat(TEXT.curl(request) + TEXT.httpie(request)).doesNotContain("cret\"");
     }
@@ -162,8 +131,7 @@ class RequestTextTest {
             assertThat(TEXT.httpie(set("/a", value)))
                     .startsWith("http --raw value=")
                     .endsWith(
-                            " PUT http://127.0.0.1:2379/v2/keys/a"
-                                    + " Content-Type:application/x-www-form-urlencoded");
+                            " PUT http://127.0.0.1:2379/v2/keys/a" + " Content-Type:application/x-www-form-urlencoded");
         }
     }
 
@@ -171,28 +139,25 @@ class RequestTextTest {
     void requestsOfTheV3ApiGoToItsGatewayAndHaveTheirOwnCommands() {
         RawRequest read = KeyRequests.read(ApiVersion.V3, "/a");
         assertThat(TEXT.curl(read))
-                .isEqualTo(
-                        "curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
-                                + " application/json' -d '{\"key\":\"L2E=\"}'");
+                .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
+                        + " application/json' -d '{\"key\":\"L2E=\"}'");
         assertThat(TEXT.httpie(read))
-                .isEqualTo(
-                        "http --raw '{\"key\":\"L2E=\"}' POST http://127.0.0.1:2379/v3/kv/range");
+                .isEqualTo("http --raw '{\"key\":\"L2E=\"}' POST http://127.0.0.1:2379/v3/kv/range");
         Ttl ten = new Ttl.Seconds(10);
         String program = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
-        assertThat(
-                        List.of(
-                                        read,
-                                        KeyRequests.readBelow(ApiVersion.V3, "/a"),
-                                        KeyRequests.readBelow(ApiVersion.V3, "/"),
-                                        KeyRequests.watch(ApiVersion.V3, "/a"),
-                                        v3(new Write.Set("/\u2060a", "it's", Ttl.NONE)),
-                                        v3(new Write.Set("/-a", "-x", Ttl.NONE)),
-                                        v3(new Write.Delete("/a")),
-                                        v3(new Write.DeleteIf("/a", Condition.prevIndex(5))),
-                                        v3(new Write.Set("/a", "\uDCFF\n", Ttl.NONE)))
-                                .stream()
-                                .map(request -> TEXT.etcdctl(request).orElseThrow())
-                                .map(line -> line.replace(program, "")))
+        assertThat(List.of(
+                                read,
+                                KeyRequests.readBelow(ApiVersion.V3, "/a"),
+                                KeyRequests.readBelow(ApiVersion.V3, "/"),
+                                KeyRequests.watch(ApiVersion.V3, "/a"),
+                                v3(new Write.Set("/\u2060a", "it's", Ttl.NONE)),
+                                v3(new Write.Set("/-a", "-x", Ttl.NONE)),
+                                v3(new Write.Delete("/a")),
+                                v3(new Write.DeleteIf("/a", Condition.prevIndex(5))),
+                                v3(new Write.Set("/a", "\uDCFF\n", Ttl.NONE)))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.replace(program, "")))
                 .containsExactly(
                         "get /a",
                         "get --prefix /a/",
@@ -205,55 +170,40 @@ class RequestTextTest {
                                 + " --keys-only -- \"/a\"' '' | txn",
                         "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\x0a\"' '' '' | txn");
         assertThat(TEXT.etcdctl(v3(new Write.Set("/a", "1", ten))))
-                .contains(
-                        "LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
-                                .formatted(program, program));
-        assertThat(KeyRequests.of(ApiVersion.V3, new Write.CreateDirectory("/d", ten))).isEmpty();
+                .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
+                        .formatted(program, program));
+        assertThat(KeyRequests.of(ApiVersion.V3, new Write.CreateDirectory("/d", ten)))
+                .isEmpty();
     }
 
     @Test
     void workOnTheDataOfMembersHasItsCommands() {
-        assertThat(
-                        List.of(
-                                        post("/v3/kv/compaction", "{\"revision\":\"7\"}"),
-                                        post("/v3/maintenance/defragment", "{}"),
-                                        post("/v3/maintenance/snapshot", "{}"),
-                                        post(
-                                                "/v3/maintenance/transfer-leadership",
-                                                "{\"targetID\":\"255\"}"))
-                                .stream()
-                                .map(request -> TEXT.etcdctl(request).orElseThrow())
-                                .map(line -> line.substring(line.indexOf("2379 ") + 5)))
-                .containsExactly(
-                        "compaction 7", "defrag", "snapshot save snapshot.db", "move-leader ff");
+        assertThat(List.of(
+                                post("/v3/kv/compaction", "{\"revision\":\"7\"}"),
+                                post("/v3/maintenance/defragment", "{}"),
+                                post("/v3/maintenance/snapshot", "{}"),
+                                post("/v3/maintenance/transfer-leadership", "{\"targetID\":\"255\"}"))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(line.indexOf("2379 ") + 5)))
+                .containsExactly("compaction 7", "defrag", "snapshot save snapshot.db", "move-leader ff");
     }
 
     @Test
     void usersAndRolesHaveTheirCommandsWithoutAPassword() {
-        assertThat(
-                        List.of(
-                                        post(
-                                                "/v3/auth/user/add",
-                                                "{\"name\":\"ann\",\"password\":\"secret\"}"),
-                                        post(
-                                                "/v3/auth/user/grant",
-                                                "{\"user\":\"ann\",\"role\":\"r\"}"),
-                                        post(
-                                                "/v3/auth/role/grant",
-                                                "{\"name\":\"r\",\"perm\":{\"key\":\"L2Ev\",\"range_end\":\"L2Ew\"}}"),
-                                        put(
-                                                "/v2/auth/users/ann",
-                                                "{\"password\":\"secret\",\"roles\":null}"),
-                                        put(
-                                                "/v2/auth/users/ann",
-                                                "{\"password\":\"secret\",\"roles\":[]}"),
-                                        put("/v2/auth/users/ann", "{\"grant\":[\"r\"]}"),
-                                        put(
-                                                "/v2/auth/roles/r",
-                                                "{\"revoke\":{\"kv\":{\"read\":[\"/a/*\"],\"write\":null}}}"))
-                                .stream()
-                                .map(request -> TEXT.etcdctl(request).orElseThrow())
-                                .map(line -> line.substring(line.indexOf("2379 ") + 5)))
+        assertThat(List.of(
+                                post("/v3/auth/user/add", "{\"name\":\"ann\",\"password\":\"secret\"}"),
+                                post("/v3/auth/user/grant", "{\"user\":\"ann\",\"role\":\"r\"}"),
+                                post(
+                                        "/v3/auth/role/grant",
+                                        "{\"name\":\"r\",\"perm\":{\"key\":\"L2Ev\",\"range_end\":\"L2Ew\"}}"),
+                                put("/v2/auth/users/ann", "{\"password\":\"secret\",\"roles\":null}"),
+                                put("/v2/auth/users/ann", "{\"password\":\"secret\",\"roles\":[]}"),
+                                put("/v2/auth/users/ann", "{\"grant\":[\"r\"]}"),
+                                put("/v2/auth/roles/r", "{\"revoke\":{\"kv\":{\"read\":[\"/a/*\"],\"write\":null}}}"))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(line.indexOf("2379 ") + 5)))
                 .containsExactly(
                         "user add ann",
                         "user grant-role ann r",
@@ -308,10 +258,9 @@ class RequestTextTest {
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {
-        Process sh =
-                new ProcessBuilder("sh", "-c", "printf '%s\\0' " + line)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process sh = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + line)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         String out = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(sh.waitFor()).isZero();
         List<String> words = new ArrayList<>(List.of(out.split("\0", -1)));

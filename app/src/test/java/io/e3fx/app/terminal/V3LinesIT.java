@@ -53,7 +53,8 @@ class V3LinesIT {
 
     private static final String PASSWORD = "it's \"a\\b\" & c/d";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private OneMember member;
     private V3Client client;
@@ -68,8 +69,7 @@ class V3LinesIT {
     }
 
     private void start(Kind kind) throws Exception {
-        assumeTrue(
-                OneMember.isEtcdInstalled(), "etcdctl and etcd are not installed (Debian: etcd)");
+        assumeTrue(OneMember.isEtcdInstalled(), "etcdctl and etcd are not installed (Debian: etcd)");
         member = kind.start(folder).awaitServing();
         List<Endpoint> endpoints = Endpoint.parseList(member.url());
         client = new V3Client(endpoints, ClientOptions.defaults());
@@ -80,8 +80,7 @@ class V3LinesIT {
     @CsvSource({"OURS,CURL", "OURS,ETCDCTL", "ETCD,CURL", "ETCD,ETCDCTL"})
     void eachChangeIsDoneAsItIsWritten(Kind kind, Program program) throws Exception {
         start(kind);
-        for (String value :
-                List.of("1", "-x 'y' \"z\" $HOME\n\\", "", "\0\uDCFF\uDC80\u00fc\ud83d\ude00")) {
+        for (String value : List.of("1", "-x 'y' \"z\" $HOME\n\\", "", "\0\uDCFF\uDC80\u00fc\ud83d\ude00")) {
             run(program, new Write.Set("/a/b", value, Ttl.NONE));
             assertThat(value("/a/b")).contains(value);
         }
@@ -123,14 +122,12 @@ class V3LinesIT {
         client.write(new Write.Set("/a/b", "one", Ttl.NONE));
         client.write(new Write.Set("/ab", "two", Ttl.NONE));
         client.write(new Write.Set("/\u2060c", "three", Ttl.NONE));
-        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, "/ab")))
-                .isEqualTo("/ab\ntwo\n");
+        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, "/ab"))).isEqualTo("/ab\ntwo\n");
         assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, "/a")))
                 .isEqualTo("/a/b\none\n");
         assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, "/")))
                 .isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
-        assertThat(run(Program.CURL, KeyRequests.readBelow(ApiVersion.V3, "/")))
-                .contains("\"count\":\"3\"");
+        assertThat(run(Program.CURL, KeyRequests.readBelow(ApiVersion.V3, "/"))).contains("\"count\":\"3\"");
     }
 
     /** The password comes from standard input, as from a terminal. */
@@ -148,12 +145,9 @@ class V3LinesIT {
         text = new RequestText(text.endpoint());
         assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, "/a"))).isEmpty();
         client.close();
-        client =
-                new V3Client(
-                        List.of(text.endpoint()),
-                        ClientOptions.defaults()
-                                .withCredentials(
-                                        new io.e3fx.launcher.client.Credentials("root", PASSWORD)));
+        client = new V3Client(
+                List.of(text.endpoint()),
+                ClientOptions.defaults().withCredentials(new io.e3fx.launcher.client.Credentials("root", PASSWORD)));
         assertThat(value("/a")).contains("1");
     }
 
@@ -163,17 +157,14 @@ class V3LinesIT {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);
-        try (Session session =
-                new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system())) {
-            assertThat(session.keys().write(new Write.Set("/a", "1", Ttl.NONE)))
-                    .isInstanceOf(WriteResult.Done.class);
+        try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system())) {
+            assertThat(session.keys().write(new Write.Set("/a", "1", Ttl.NONE))).isInstanceOf(WriteResult.Done.class);
             client.write(new Write.Set("/a", "2", Ttl.NONE));
-            RawRequest write =
-                    sent.stream()
-                            .map(LoggedRequest::request)
-                            .filter(request -> request.path().equals("/v3/kv/txn"))
-                            .findFirst()
-                            .orElseThrow();
+            RawRequest write = sent.stream()
+                    .map(LoggedRequest::request)
+                    .filter(request -> request.path().equals("/v3/kv/txn"))
+                    .findFirst()
+                    .orElseThrow();
             assertThat(session.run(write)).isInstanceOf(RunResult.Answered.class);
             assertThat(value("/a")).contains("1");
             for (LoggedRequest request : sent) {
@@ -198,10 +189,7 @@ class V3LinesIT {
     }
 
     private void ask(String method, String json) throws Exception {
-        assertThat(
-                        shell(
-                                "curl -s %s/v3/%s -d %s"
-                                        .formatted(text.endpoint(), method, Quoting.sh(json))))
+        assertThat(shell("curl -s %s/v3/%s -d %s".formatted(text.endpoint(), method, Quoting.sh(json))))
                 .contains("header");
     }
 
@@ -225,20 +213,17 @@ class V3LinesIT {
 
     private Optional<KeyNode> node(String path) throws Exception {
         try {
-            return Optional.of(
-                    client.list(
-                                    path,
-                                    new Listing() {
-                                        @Override
-                                        public void begin() {}
+            return Optional.of(client.list(path, new Listing() {
+                        @Override
+                        public void begin() {}
 
-                                        @Override
-                                        public void child(KeyNode child) {}
+                        @Override
+                        public void child(KeyNode child) {}
 
-                                        @Override
-                                        public void received(long bytes) {}
-                                    })
-                            .value());
+                        @Override
+                        public void received(long bytes) {}
+                    })
+                    .value());
         } catch (RefusedException _) {
             return Optional.empty();
         }

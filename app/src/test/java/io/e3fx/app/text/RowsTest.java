@@ -42,8 +42,7 @@ class RowsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "\n", "one two three\nfour\r\n\nfive", "no end of this line at all"})
+    @ValueSource(strings = {"", "\n", "one two three\nfour\r\n\nfive", "no end of this line at all"})
     void theRowsHoldEveryCharacterOnce(String text) {
         Rows rows = Rows.of(text, 6);
         assertThat(rows.start(0)).isZero();

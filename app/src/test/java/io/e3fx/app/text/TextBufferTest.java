@@ -133,7 +133,8 @@ class TextBufferTest {
 
     @Test
     void partsMoveWithTheTextAndGoWhereItWasChanged() {
-        Spans spans = new Spans.Builder(3).add(0, 2, 0).add(4, 6, 1).add(8, 9, 2).build();
+        Spans spans =
+                new Spans.Builder(3).add(0, 2, 0).add(4, 6, 1).add(8, 9, 2).build();
         Spans after = spans.after(new Edit(5, "", "xy"));
         assertThat(after.count()).isEqualTo(2);
         assertThat(after.from(1)).isEqualTo(10);

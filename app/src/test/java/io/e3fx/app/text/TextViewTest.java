@@ -80,7 +80,11 @@ class TextViewTest {
     @Test
     void keysMoveAndChange(FxRobot robot) {
         show(robot, "one\ntwo\nthree");
-        robot.push(KeyCode.DOWN).push(KeyCode.END).write("!").push(KeyCode.ENTER).write("x");
+        robot.push(KeyCode.DOWN)
+                .push(KeyCode.END)
+                .write("!")
+                .push(KeyCode.ENTER)
+                .write("x");
         assertThat(buffer.text()).isEqualTo("one\ntwo!\nx\nthree");
         robot.push(KeyCode.BACK_SPACE).push(KeyCode.BACK_SPACE).push(KeyCode.DELETE);
         assertThat(buffer.text()).isEqualTo("one\ntwo!three");
@@ -133,8 +137,9 @@ class TextViewTest {
     }
 
     private static long menus() {
-        return FxExtension.onFx(
-                () -> Window.getWindows().stream().filter(ContextMenu.class::isInstance).count());
+        return FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .count());
     }
 
     @Test
@@ -181,7 +186,8 @@ class TextViewTest {
     @Test
     void whatIsFoundIsMarkedWhereItStands(FxRobot robot) {
         show(robot, "ab ab ab");
-        Spans found = new Spans.Builder(3).add(0, 2, 0).add(3, 5, 0).add(6, 8, 0).build();
+        Spans found =
+                new Spans.Builder(3).add(0, 2, 0).add(3, 5, 0).add(6, 8, 0).build();
         for (int current = 2; current > 0; current--) {
             int number = current;
             robot.interact(() -> {
@@ -216,16 +222,11 @@ class TextViewTest {
     }
 
     private void compose(FxRobot robot, String composed, String committed) {
-        List<InputMethodTextRun> runs =
-                composed.isEmpty()
-                        ? List.of()
-                        : List.of(
-                                new InputMethodTextRun(
-                                        composed, InputMethodHighlight.UNSELECTED_RAW));
+        List<InputMethodTextRun> runs = composed.isEmpty()
+                ? List.of()
+                : List.of(new InputMethodTextRun(composed, InputMethodHighlight.UNSELECTED_RAW));
         robot.interact(() ->
-                view.fireEvent(
-                        new InputMethodEvent(
-                                InputMethodEvent.INPUT_METHOD_TEXT_CHANGED, runs, committed, 0)));
+                view.fireEvent(new InputMethodEvent(InputMethodEvent.INPUT_METHOD_TEXT_CHANGED, runs, committed, 0)));
     }
 
     @Test
@@ -234,8 +235,10 @@ class TextViewTest {
         robot.push(KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.RIGHT);
         assertThat(view.getAccessibleText()).isEqualTo("Value");
         assertThat(view.queryAccessibleAttribute(AccessibleAttribute.TEXT)).isEqualTo("one\ntwo");
-        assertThat(view.queryAccessibleAttribute(AccessibleAttribute.CARET_OFFSET)).isEqualTo(5);
-        assertThat(view.queryAccessibleAttribute(AccessibleAttribute.SELECTION_START)).isEqualTo(4);
+        assertThat(view.queryAccessibleAttribute(AccessibleAttribute.CARET_OFFSET))
+                .isEqualTo(5);
+        assertThat(view.queryAccessibleAttribute(AccessibleAttribute.SELECTION_START))
+                .isEqualTo(4);
         assertThat(view.queryAccessibleAttribute(AccessibleAttribute.LINE_FOR_OFFSET, 5))
                 .isEqualTo(1);
     }

@@ -11,13 +11,10 @@ import org.junit.jupiter.api.Test;
 class FindViewModelTest {
 
     private final TextBuffer buffer = new TextBuffer();
-    private final FindViewModel model =
-            new FindViewModel(
-                    new ValueContext(
-                            Texts.load(),
-                            new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                            new ValueChoices()),
-                    buffer);
+    private final FindViewModel model = new FindViewModel(
+            new ValueContext(
+                    Texts.load(), new Background(Runnable::run, new FxMailbox(Runnable::run)), new ValueChoices()),
+            buffer);
 
     private String where() {
         FindViewModel.Findings now = model.findingsProperty().get();
@@ -109,8 +106,7 @@ class FindViewModelTest {
         model.open();
         model.expressionProperty().set(true);
         model.queryProperty().set("[");
-        assertThat(model.findingsProperty().get().trouble())
-                .containsInstanceOf(TextSearch.Result.Wrong.class);
+        assertThat(model.findingsProperty().get().trouble()).containsInstanceOf(TextSearch.Result.Wrong.class);
         model.queryProperty().set("[a]");
         assertThat(model.findingsProperty().get().trouble()).isEmpty();
     }

@@ -50,27 +50,22 @@ class TextSearchTest {
         long began = System.nanoTime();
         Result slow = expression("(a|a)*\\1c").find("a".repeat(60) + "b");
         assertThat(slow).isInstanceOf(Result.TooMuch.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - began))
-                .isLessThan(TimedPattern.LONGEST.plusSeconds(5));
-        assertThat(expression("(a|b)*c").find("ab".repeat(500_000)))
-                .isInstanceOf(Result.TooMuch.class);
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(TimedPattern.LONGEST.plusSeconds(5));
+        assertThat(expression("(a|b)*c").find("ab".repeat(500_000))).isInstanceOf(Result.TooMuch.class);
     }
 
     @Test
     void allPlacesAreReplacedAndGroupsStandForWhatTheyFound() {
-        assertThat(words("$1").replaceAll("$1 $1", "\\0"))
-                .isEqualTo(new Result.Replaced("\\0 \\0", 2));
+        assertThat(words("$1").replaceAll("$1 $1", "\\0")).isEqualTo(new Result.Replaced("\\0 \\0", 2));
         assertThat(expression("(\\w)=(\\w)").replaceAll("a=b\nc=d", "$2=$1"))
                 .isEqualTo(new Result.Replaced("b=a\nd=c", 2));
         assertThat(expression("a").replaceAll("a", "$7")).isInstanceOf(Result.Wrong.class);
-        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000)))
-                .isInstanceOf(Result.TooMuch.class);
+        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000))).isInstanceOf(Result.TooMuch.class);
     }
 
     @Test
     void onePlaceIsReplacedWithWhatStandsAroundItInView() {
-        assertThat(expression("(?<=a)(b)").replacement("ab ab", 4, 5, "[$1]"))
-                .isEqualTo(new Result.Replaced("[b]", 1));
+        assertThat(expression("(?<=a)(b)").replacement("ab ab", 4, 5, "[$1]")).isEqualTo(new Result.Replaced("[b]", 1));
         assertThat(expression("b").replacement("ab", 0, 1, "x")).isInstanceOf(Result.TooMuch.class);
     }
 }

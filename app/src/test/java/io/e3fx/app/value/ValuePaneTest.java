@@ -29,10 +29,7 @@ class ValuePaneTest {
     void start(Stage shown) {
         stage = shown;
         ValueContext context =
-                new ValueContext(
-                        Texts.load(),
-                        new Background(Runnable::run, new FxMailbox(Runnable::run)),
-                        choices);
+                new ValueContext(Texts.load(), new Background(Runnable::run, new FxMailbox(Runnable::run)), choices);
         pane = new ValuePane("Value", context);
         stage.setScene(new Scene(pane, 400, 360));
         stage.show();

@@ -23,10 +23,7 @@ class ValueViewModelTest {
 
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final ValueContext context =
-            new ValueContext(
-                    Texts.load(),
-                    new Background(work::add, new FxMailbox(Runnable::run)),
-                    new ValueChoices());
+            new ValueContext(Texts.load(), new Background(work::add, new FxMailbox(Runnable::run)), new ValueChoices());
     private final ValueViewModel model = new ValueViewModel(context);
 
     private void settle() {
@@ -130,8 +127,7 @@ class ValueViewModelTest {
         assertThat(shown()).isEqualTo("gr\u00c3\u00bc\u00c3\u009fe");
         model.decode(StandardCharsets.US_ASCII);
         settle();
-        assertThat(state().failure())
-                .contains(new ConversionFailure.NoText(StandardCharsets.US_ASCII));
+        assertThat(state().failure()).contains(new ConversionFailure.NoText(StandardCharsets.US_ASCII));
         model.showAs(Display.DECODED_BYTES);
         settle();
         assertThat(shown()).startsWith("00000000  67 72 c3 bc");

@@ -17,8 +17,7 @@ public record BenchResult(double perSecond, double p50Micros, double p99Micros) 
     static BenchResult of(double perSecond, int[] micros) {
         int[] sorted = micros.clone();
         Arrays.sort(sorted);
-        return new BenchResult(
-                perSecond, sorted[sorted.length / 2], sorted[(int) (sorted.length * 0.99)]);
+        return new BenchResult(perSecond, sorted[sorted.length / 2], sorted[(int) (sorted.length * 0.99)]);
     }
 
     /** The median of each figure over several rounds. */

@@ -102,10 +102,9 @@ public final class Generator implements AutoCloseable {
      */
     public BenchResult ask(Duration time) throws IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
-        return ask(() ->
-                System.nanoTime() < end
-                        ? Optional.of(questions.get(random.nextInt(questions.size())))
-                        : Optional.empty());
+        return ask(() -> System.nanoTime() < end
+                ? Optional.of(questions.get(random.nextInt(questions.size())))
+                : Optional.empty());
     }
 
     /** Asks each question once, in their order. */
@@ -114,8 +113,7 @@ public final class Generator implements AutoCloseable {
         return ask(() -> all.hasNext() ? Optional.of(all.next()) : Optional.empty());
     }
 
-    private BenchResult ask(Supplier<Optional<byte[]>> source)
-            throws IOException, InterruptedException {
+    private BenchResult ask(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
         count = 0;
         long start = System.nanoTime();
         int open = 0;
@@ -130,8 +128,7 @@ public final class Generator implements AutoCloseable {
     }
 
     /** Takes what has come, and returns how many connections have nothing to ask any more. */
-    private int answered(Supplier<Optional<byte[]>> source)
-            throws IOException, InterruptedException {
+    private int answered(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
         if (selector.select(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS)) == 0) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();

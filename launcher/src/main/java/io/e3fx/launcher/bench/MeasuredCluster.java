@@ -52,10 +52,8 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
                 }
             }
         }
-        Endpoint leading =
-                leader.orElseThrow(() ->
-                        new IOException(
-                                "none of these is the leader, so name all members: " + endpoints));
+        Endpoint leading = leader.orElseThrow(
+                () -> new IOException("none of these is the leader, so name all members: " + endpoints));
         Optional<Endpoint> follower = followers.stream().findFirst();
         return switch (api) {
             case V2 -> new MeasuredV2(leading, follower);
@@ -85,8 +83,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
     }
 
     /** Writes what the load needs, and connects. */
-    public abstract Generator prepare(Load load, int connections)
-            throws IOException, InterruptedException;
+    public abstract Generator prepare(Load load, int connections) throws IOException, InterruptedException;
 
     /** Removes all that was written. */
     public abstract void clean() throws IOException, InterruptedException;

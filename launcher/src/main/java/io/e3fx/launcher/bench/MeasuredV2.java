@@ -21,13 +21,11 @@ final class MeasuredV2 extends MeasuredCluster {
             case PUT, PUT_FOLLOWER -> generator(member, connections, puts(member));
             case GET -> reading(member, connections, "");
             case QUORUM_GET, QUORUM_GET_FOLLOWER -> reading(member, connections, "?quorum=true");
-            case TXN, WATCH, LEASE, RANGE ->
-                    throw new IllegalArgumentException(load + " is no load of v2");
+            case TXN, WATCH, LEASE, RANGE -> throw new IllegalArgumentException(load + " is no load of v2");
         };
     }
 
-    private Generator reading(Endpoint member, int connections, String query)
-            throws IOException, InterruptedException {
+    private Generator reading(Endpoint member, int connections, String query) throws IOException, InterruptedException {
         ask(puts(leader()).getFirst());
         return generator(member, connections, List.of(request(member, "GET", "0" + query, "")));
     }
@@ -44,8 +42,7 @@ final class MeasuredV2 extends MeasuredCluster {
         }
     }
 
-    private static Generator generator(Endpoint member, int connections, List<byte[]> questions)
-            throws IOException {
+    private static Generator generator(Endpoint member, int connections, List<byte[]> questions) throws IOException {
         return new Generator(questions, connections, () -> new V2Connection(member));
     }
 
@@ -57,19 +54,17 @@ final class MeasuredV2 extends MeasuredCluster {
     }
 
     private static byte[] request(Endpoint member, String method, String key, String form) {
-        String text =
-                method
-                        + " /v2/keys"
-                        + PREFIX
-                        + key
-                        + " HTTP/1.1\r\nHost: "
-                        + member.authority()
-                        + (form.isEmpty()
-                                ? ""
-                                : "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: "
-                                        + form.length())
-                        + "\r\n\r\n"
-                        + form;
+        String text = method
+                + " /v2/keys"
+                + PREFIX
+                + key
+                + " HTTP/1.1\r\nHost: "
+                + member.authority()
+                + (form.isEmpty()
+                        ? ""
+                        : "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + form.length())
+                + "\r\n\r\n"
+                + form;
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -69,25 +69,19 @@ final class MeasuredV3 extends MeasuredCluster {
             case LEASE -> {
                 ask(GRANT, messages(LEASES, i -> grant(firstLease + i)));
                 hasLeases = true;
-                List<byte[]> renewals =
-                        messages(
-                                LEASES,
-                                i ->
-                                        LeaseKeepAliveRequest.newBuilder()
-                                                .setID(firstLease + i)
-                                                .build());
-                yield new Generator(
-                        renewals,
-                        connections,
-                        () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
+                List<byte[]> renewals = messages(
+                        LEASES,
+                        i -> LeaseKeepAliveRequest.newBuilder()
+                                .setID(firstLease + i)
+                                .build());
+                yield new Generator(renewals, connections, () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
             }
             case RANGE -> {
                 ask(TXN, messages(KEYS_OF_RANGE / PUTS_OF_TXN, MeasuredV3::manyPuts));
-                RangeRequest read =
-                        RangeRequest.newBuilder()
-                                .setKey(manyKey(0))
-                                .setRangeEnd(manyKey(KEYS_OF_RANGE))
-                                .build();
+                RangeRequest read = RangeRequest.newBuilder()
+                        .setKey(manyKey(0))
+                        .setRangeEnd(manyKey(KEYS_OF_RANGE))
+                        .build();
                 yield calls(member, RANGE, connections, List.of(read.toByteArray()));
             }
         };
@@ -95,28 +89,22 @@ final class MeasuredV3 extends MeasuredCluster {
 
     /** Reads of one key; a read with a quorum is answered when the member is in step with the others. */
     static Generator reads(Load load, Endpoint member, int connections) throws IOException {
-        RangeRequest read =
-                RangeRequest.newBuilder().setKey(key(0)).setSerializable(load == Load.GET).build();
+        RangeRequest read = RangeRequest.newBuilder()
+                .setKey(key(0))
+                .setSerializable(load == Load.GET)
+                .build();
         return calls(member, RANGE, connections, List.of(read.toByteArray()));
     }
 
-    private static Generator watchers(Endpoint member, int connections)
-            throws IOException, InterruptedException {
+    private static Generator watchers(Endpoint member, int connections) throws IOException, InterruptedException {
         ByteString key = text(PREFIX + "watched");
-        WatchRequest watch =
-                WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
-                        .build();
-        Generator generator =
-                new Generator(
-                        messages(WATCHERS, _ -> watch),
-                        connections,
-                        () -> stream(member, "etcdserverpb.Watch/Watch"));
+        WatchRequest watch = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+                .build();
+        Generator generator = new Generator(
+                messages(WATCHERS, _ -> watch), connections, () -> stream(member, "etcdserverpb.Watch/Watch"));
         var _ = generator.askAll();
-        generator.listen(
-                new V3Connection(member, PUT, Calls.ONE_EACH),
-                messages(1, _ -> put(key)),
-                WATCHERS);
+        generator.listen(new V3Connection(member, PUT, Calls.ONE_EACH), messages(1, _ -> put(key)), WATCHERS);
         return generator;
     }
 
@@ -131,10 +119,7 @@ final class MeasuredV3 extends MeasuredCluster {
                 DELETE,
                 messages(
                         KEYS_OF_RANGE / KEYS_OF_DELETE,
-                        i ->
-                                deletion(
-                                        manyKey(i * KEYS_OF_DELETE),
-                                        manyKey((i + 1) * KEYS_OF_DELETE))));
+                        i -> deletion(manyKey(i * KEYS_OF_DELETE), manyKey((i + 1) * KEYS_OF_DELETE))));
         ask(DELETE, messages(1, _ -> deletion(text(PREFIX), END)));
         forgetLargeWrites();
     }
@@ -151,8 +136,7 @@ final class MeasuredV3 extends MeasuredCluster {
         }
     }
 
-    private void ask(String method, List<byte[]> questions)
-            throws IOException, InterruptedException {
+    private void ask(String method, List<byte[]> questions) throws IOException, InterruptedException {
         int connections = Math.min(SETUP_CONNECTIONS, questions.size());
         try (Generator generator = calls(leader(), method, connections, questions)) {
             var _ = generator.askAll();
@@ -160,10 +144,8 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /** Asks a member by calls of one kind. */
-    static Generator calls(Endpoint member, String method, int connections, List<byte[]> questions)
-            throws IOException {
-        return new Generator(
-                questions, connections, () -> new V3Connection(member, method, Calls.ONE_EACH));
+    static Generator calls(Endpoint member, String method, int connections, List<byte[]> questions) throws IOException {
+        return new Generator(questions, connections, () -> new V3Connection(member, method, Calls.ONE_EACH));
     }
 
     private static BenchConnection stream(Endpoint member, String method) throws IOException {
@@ -171,7 +153,9 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     private static List<byte[]> messages(int count, IntFunction<Message> message) {
-        return IntStream.range(0, count).mapToObj(i -> message.apply(i).toByteArray()).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> message.apply(i).toByteArray())
+                .toList();
     }
 
     /** A write of each of so many keys. */
@@ -194,16 +178,14 @@ final class MeasuredV3 extends MeasuredCluster {
     /** A transaction as Kubernetes writes: the key must be unchanged, which always holds here, or else it is read. */
     private static TxnRequest transaction(int number) {
         return TxnRequest.newBuilder()
-                .addCompare(
-                        Compare.newBuilder()
-                                .setKey(key(number))
-                                .setTarget(Compare.CompareTarget.MOD)
-                                .setResult(Compare.CompareResult.GREATER)
-                                .setModRevision(-1))
+                .addCompare(Compare.newBuilder()
+                        .setKey(key(number))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setResult(Compare.CompareResult.GREATER)
+                        .setModRevision(-1))
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(number))))
-                .addFailure(
-                        RequestOp.newBuilder()
-                                .setRequestRange(RangeRequest.newBuilder().setKey(key(number))))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key(number))))
                 .build();
     }
 

@@ -47,8 +47,7 @@ final class V2Connection extends BenchConnection {
         return false;
     }
 
-    private boolean takeBody(ByteBuffer received, int start, int body, int length)
-            throws IOException {
+    private boolean takeBody(ByteBuffer received, int start, int body, int length) throws IOException {
         if (length < 0) {
             throw new IOException(member + " gave an answer without a length");
         }
@@ -59,10 +58,7 @@ final class V2Connection extends BenchConnection {
         if (received.get(start + STATUS_AT) != '2') {
             byte[] text = new byte[length];
             received.get(body, text);
-            throw new IOException(
-                    member
-                            + " refused a request: "
-                            + new String(text, StandardCharsets.UTF_8).strip());
+            throw new IOException(member + " refused a request: " + new String(text, StandardCharsets.UTF_8).strip());
         }
         return true;
     }

@@ -81,11 +81,7 @@ final class V3Connection extends BenchConnection {
             frame(headers.length, HEADERS, END_HEADERS, stream);
             out.put(headers);
         }
-        frame(
-                PREFIX_BYTES + question.length,
-                DATA,
-                calls == Calls.ONE_EACH ? END_STREAM : 0,
-                stream);
+        frame(PREFIX_BYTES + question.length, DATA, calls == Calls.ONE_EACH ? END_STREAM : 0, stream);
         out.put((byte) 0).putInt(question.length).put(question);
         flush();
     }
@@ -152,11 +148,9 @@ final class V3Connection extends BenchConnection {
         if (!Arrays.equals(trailers, goodTrailers)) {
             HttpFields fields = decoded(trailers);
             if (!"0".equals(fields.get("grpc-status"))) {
-                throw new IOException(
-                        member
-                                + " refused a call: "
-                                + Optional.ofNullable(fields.get("grpc-message"))
-                                        .orElse("no reason"));
+                throw new IOException(member
+                        + " refused a call: "
+                        + Optional.ofNullable(fields.get("grpc-message")).orElse("no reason"));
             }
             goodTrailers = trailers;
         }
@@ -174,8 +168,7 @@ final class V3Connection extends BenchConnection {
         }
     }
 
-    private void acknowledge(ByteBuffer received, int start, int end, int flags)
-            throws IOException {
+    private void acknowledge(ByteBuffer received, int start, int end, int flags) throws IOException {
         if ((flags & ACK) != 0) {
             return;
         }

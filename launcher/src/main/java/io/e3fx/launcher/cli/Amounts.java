@@ -19,9 +19,7 @@ final class Amounts {
         if (bytes < MIB) {
             return bytes / KIB + " KiB";
         }
-        return bytes < GIB
-                ? bytes / MIB + " MiB"
-                : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
+        return bytes < GIB ? bytes / MIB + " MiB" : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
     }
 
     /** In one or two units, rounded down. */

@@ -37,9 +37,7 @@ import tools.jackson.core.JsonGenerator;
         name = "bench",
         description = {
             "Measure how quickly a cluster answers, by itself or beside another one.",
-            "All keys that this writes are below "
-                    + MeasuredCluster.PREFIX
-                    + " and are removed at the end."
+            "All keys that this writes are below " + MeasuredCluster.PREFIX + " and are removed at the end."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
@@ -62,8 +60,11 @@ final class BenchCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final JsonOption json = new JsonOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Option(
             names = "--endpoints",
@@ -114,7 +115,8 @@ final class BenchCommand implements Callable<Integer> {
             description = "Do not ask before members on other machines are put under load.")
     private boolean yes;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     BenchCommand(CommandContext place) {
         this.place = place;
@@ -132,8 +134,7 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call()
-            throws CommandFailure, ClusterException, InterruptedException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = wanted();
         List<List<Endpoint>> asked = new ArrayList<>(List.of(first()));
         compared.ifPresent(urls -> asked.add(parsed("--compare", urls)));
@@ -214,8 +215,7 @@ final class BenchCommand implements Callable<Integer> {
         String what = "all the load that " + members + " can take";
         if (!place.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "this means " + what + ": say --yes, since there is no terminal to ask on");
+                    ExitCode.FAILED, "this means " + what + ": say --yes, since there is no terminal to ask on");
         }
         if (!place.console().confirm("This means " + what + ". Go on?")) {
             throw new CommandFailure(ExitCode.FAILED, "nothing was measured");
@@ -230,8 +230,7 @@ final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private MeasuredCluster find(List<Endpoint> members)
-            throws CommandFailure, IOException, InterruptedException {
+    private MeasuredCluster find(List<Endpoint> members) throws CommandFailure, IOException, InterruptedException {
         try {
             return MeasuredCluster.find(api(), members);
         } catch (EtcdException e) {
@@ -252,18 +251,16 @@ final class BenchCommand implements Callable<Integer> {
             }
         }
         if (chosen.isEmpty()) {
-            chosen =
-                    Arrays.stream(Load.values())
-                            .filter(load -> load.isIn(api()))
-                            .filter(load -> clusters.stream().allMatch(each -> each.has(load)))
-                            .toList();
+            chosen = Arrays.stream(Load.values())
+                    .filter(load -> load.isIn(api()))
+                    .filter(load -> clusters.stream().allMatch(each -> each.has(load)))
+                    .toList();
         }
         List<Measured> plan = new ArrayList<>();
         for (Load load : chosen) {
-            List<Integer> counts =
-                    connections.length == 0
-                            ? load.usualConnections()
-                            : Arrays.stream(connections).boxed().toList();
+            List<Integer> counts = connections.length == 0
+                    ? load.usualConnections()
+                    : Arrays.stream(connections).boxed().toList();
             counts.forEach(count -> plan.add(new Measured(load, count, List.of())));
         }
         return plan;
@@ -274,22 +271,18 @@ final class BenchCommand implements Callable<Integer> {
         PrintStream out = place.console().out();
         if (!json.isWanted()) {
             for (MeasuredCluster cluster : clusters) {
-                out.println(
-                        "Writes keys below "
-                                + MeasuredCluster.PREFIX
-                                + " through "
-                                + cluster.leader()
-                                + ", the leader, and removes them at the end.");
+                out.println("Writes keys below "
+                        + MeasuredCluster.PREFIX
+                        + " through "
+                        + cluster.leader()
+                        + ", the leader, and removes them at the end.");
             }
             out.println(headings(clusters.size()));
         }
         List<Measured> all = new ArrayList<>();
         for (Measured line : plan) {
             Measured measured =
-                    new Measured(
-                            line.load,
-                            line.connections,
-                            wanted.measure(clusters, line.load, line.connections));
+                    new Measured(line.load, line.connections, wanted.measure(clusters, line.load, line.connections));
             all.add(measured);
             if (!json.isWanted()) {
                 out.println(text(measured));
@@ -307,15 +300,13 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private static String text(Measured line) {
-        StringBuilder text =
-                new StringBuilder(String.format("%-20s %11d", line.load, line.connections));
+        StringBuilder text = new StringBuilder(String.format("%-20s %11d", line.load, line.connections));
         for (BenchResult figures : line.clusters) {
-            text.append(
-                    String.format(
-                            FIGURES,
-                            String.format(Locale.ROOT, "%,.0f", figures.perSecond()),
-                            millis(figures.p50Micros()),
-                            millis(figures.p99Micros())));
+            text.append(String.format(
+                    FIGURES,
+                    String.format(Locale.ROOT, "%,.0f", figures.perSecond()),
+                    millis(figures.p50Micros()),
+                    millis(figures.p99Micros())));
         }
         line.ratio().ifPresent(ratio -> text.append(String.format(Locale.ROOT, "%8.2f", ratio)));
         return text.toString();

@@ -44,25 +44,21 @@ final class Checklist {
 
     void note(ClusterEvent event) {
         switch (event) {
-            case ClusterEvent.PortShifted _, ClusterEvent.PortsOfOther _ ->
-                    notes.add(EventWords.of(event));
-            case ClusterEvent.PortsChosen(var member, var ports) ->
-                    put(member, Step.WAITING, EventWords.ports(ports));
+            case ClusterEvent.PortShifted _, ClusterEvent.PortsOfOther _ -> notes.add(EventWords.of(event));
+            case ClusterEvent.PortsChosen(var member, var ports) -> put(member, Step.WAITING, EventWords.ports(ports));
             case ClusterEvent.ProcessStarted(var member, var pid) ->
-                    put(member, Step.UNDER_WAY, "starting, process " + pid);
+                put(member, Step.UNDER_WAY, "starting, process " + pid);
             case ClusterEvent.ProcessFound(var member, var pid) ->
-                    put(member, Step.UNDER_WAY, "runs already, process " + pid);
+                put(member, Step.UNDER_WAY, "runs already, process " + pid);
             case ClusterEvent.Listening(var member, var endpoint) ->
-                    put(member, Step.UNDER_WAY, "listening at " + endpoint);
-            case ClusterEvent.Ready(var member, var endpoint) ->
-                    put(member, Step.DONE, "ready at " + endpoint);
-            case ClusterEvent.LeaderKnown(var member) ->
-                    leader = new Item(Step.DONE, member + " leads");
+                put(member, Step.UNDER_WAY, "listening at " + endpoint);
+            case ClusterEvent.Ready(var member, var endpoint) -> put(member, Step.DONE, "ready at " + endpoint);
+            case ClusterEvent.LeaderKnown(var member) -> leader = new Item(Step.DONE, member + " leads");
             case ClusterEvent.Paused(var member) -> put(member, Step.UNDER_WAY, "paused");
             case ClusterEvent.Resumed(var member) -> put(member, Step.UNDER_WAY, "goes on");
             case ClusterEvent.Stopped(var member) -> put(member, Step.FAILED, "stopped");
             case ClusterEvent.StillStarting(var member) ->
-                    put(member, Step.UNDER_WAY, "does not serve yet, still waiting for it");
+                put(member, Step.UNDER_WAY, "does not serve yet, still waiting for it");
             case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "ended");
             case ClusterEvent.Added(var member, var _) -> put(member, Step.WAITING, "added");
             case ClusterEvent.Wiped(var member) -> put(member, Step.WAITING, "wiped");
@@ -70,18 +66,16 @@ final class Checklist {
             case ClusterEvent.Isolated _,
                     ClusterEvent.Slowed _,
                     ClusterEvent.Healed _,
-                    ClusterEvent.ChangeUnfinished _ ->
-                    notes.add(EventWords.of(event));
+                    ClusterEvent.ChangeUnfinished _ -> notes.add(EventWords.of(event));
             case ClusterEvent.WaitingForSpace(var member, var _) ->
-                    put(member, Step.FAILED, "waits for space on the disk");
+                put(member, Step.FAILED, "waits for space on the disk");
         }
     }
 
     /** The lines of this moment. */
     List<String> lines(AnsiColours colours) {
         List<String> lines = new ArrayList<>();
-        notes.forEach(note ->
-                lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + note));
+        notes.forEach(note -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + note));
         items.values().forEach(item -> lines.add(line(item, colours)));
         lines.add(line(leader, colours));
         return lines;

@@ -13,10 +13,7 @@ final class ClusterArgument {
     @Parameters(
             arity = "0..1",
             paramLabel = "NAME",
-            description =
-                    "The cluster (default: $"
-                            + CommandContext.CLUSTER_VARIABLE
-                            + ", else 'default').")
+            description = "The cluster (default: $" + CommandContext.CLUSTER_VARIABLE + ", else 'default').")
     private Optional<String> argument = Optional.empty();
 
     @Option(
@@ -37,11 +34,7 @@ final class ClusterArgument {
         if (argument.isPresent() && option.isPresent() && !argument.equals(option)) {
             throw new ParameterException(
                     command.commandLine(),
-                    "two clusters are named, '"
-                            + argument.get()
-                            + "' and '"
-                            + option.get()
-                            + "': name one");
+                    "two clusters are named, '" + argument.get() + "' and '" + option.get() + "': name one");
         }
         return argument.or(() -> option);
     }

@@ -9,10 +9,7 @@ final class ClusterOption {
     @Option(
             names = {"-c", "--cluster"},
             paramLabel = "NAME",
-            description =
-                    "The cluster (default: $"
-                            + CommandContext.CLUSTER_VARIABLE
-                            + ", else 'default').")
+            description = "The cluster (default: $" + CommandContext.CLUSTER_VARIABLE + ", else 'default').")
     private Optional<String> name = Optional.empty();
 
     Optional<String> name() {

@@ -28,10 +28,7 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
 
     static CommandContext of(Console console, Map<String, String> environment) {
         ClusterHome home =
-                ClusterHome.of(
-                        environment,
-                        System.getProperty("os.name"),
-                        Path.of(System.getProperty("user.home")));
+                ClusterHome.of(environment, System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
         return new CommandContext(console, environment, home);
     }
 
@@ -49,17 +46,13 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
      * @throws CommandFailure when the name is not possible
      */
     KnownCluster cluster(Optional<String> named) throws CommandFailure {
-        String name =
-                named.or(() ->
-                                Optional.ofNullable(environment.get(CLUSTER_VARIABLE))
-                                        .filter(value -> !value.isBlank()))
-                        .orElse(ClusterHome.DEFAULT_CLUSTER);
+        String name = named.or(() ->
+                        Optional.ofNullable(environment.get(CLUSTER_VARIABLE)).filter(value -> !value.isBlank()))
+                .orElse(ClusterHome.DEFAULT_CLUSTER);
         if (!ClusterHome.isName(name)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "'"
-                            + name
-                            + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens");
+                    "'" + name + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens");
         }
         return home.cluster(name);
     }
@@ -76,16 +69,12 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         }
         String name = cluster.name();
         List<String> names = clusters().stream().map(KnownCluster::name).toList();
-        String hint =
-                SimilarWord.to(name, names)
-                        .map(near -> ": did you mean '" + near + "'?")
-                        .orElseGet(() ->
-                                ": start it with '"
-                                        + UpCommand.line(name)
-                                        + "'"
-                                        + (names.isEmpty()
-                                                ? ""
-                                                : "; 'e3fx ls' lists all there are"));
+        String hint = SimilarWord.to(name, names)
+                .map(near -> ": did you mean '" + near + "'?")
+                .orElseGet(() -> ": start it with '"
+                        + UpCommand.line(name)
+                        + "'"
+                        + (names.isEmpty() ? "" : "; 'e3fx ls' lists all there are"));
         throw new CommandFailure(ExitCode.FAILED, "there is no cluster '" + name + "'" + hint);
     }
 
@@ -94,9 +83,7 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         try {
             return home.clusters();
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "cannot read the folder " + home.root() + ": " + e.getMessage());
+            throw new CommandFailure(ExitCode.FAILED, "cannot read the folder " + home.root() + ": " + e.getMessage());
         }
     }
 }

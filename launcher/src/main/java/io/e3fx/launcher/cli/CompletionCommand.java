@@ -27,17 +27,17 @@ import picocli.CommandLine.Spec;
         })
 final class CompletionCommand implements Callable<Integer> {
 
-    private static final Map<String, String> PROGRAMS =
-            Map.of(
-                    "app", "Open the desktop app",
-                    "node", "Run one member in the foreground, with etcd's flags");
+    private static final Map<String, String> PROGRAMS = Map.of(
+            "app", "Open the desktop app",
+            "node", "Run one member in the foreground, with etcd's flags");
 
     private final CommandContext place;
 
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Completion.Shell shell = Completion.Shell.BASH;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     CompletionCommand(CommandContext place) {
         this.place = place;
@@ -49,10 +49,9 @@ final class CompletionCommand implements Callable<Integer> {
         // The script looks at E3FX_HOME itself, whenever it is used.
         Map<String, String> others = new HashMap<>(place.environment());
         others.remove("E3FX_HOME");
-        Path home = ClusterHome.of(others, System.getProperty("os.name"), userHome).root();
-        place.console()
-                .out()
-                .print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
+        Path home =
+                ClusterHome.of(others, System.getProperty("os.name"), userHome).root();
+        place.console().out().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
         return ExitCode.OK;
     }
 }

@@ -19,18 +19,17 @@ import tools.jackson.core.JsonGenerator;
             "Java, the folder for data, disk speed, free space, open files, ports and who holds them."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {
-            "0:a cluster can run",
-            "1:something must be done first",
-            "2:wrong arguments"
-        },
+        exitCodeList = {"0:a cluster can run", "1:something must be done first", "2:wrong arguments"},
         footer = {"", "Examples:", "  e3fx doctor", "  e3fx doctor demo --json"})
 final class DoctorCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final JsonOption json = new JsonOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     DoctorCommand(CommandContext place) {
         this.place = place;
@@ -44,23 +43,23 @@ final class DoctorCommand implements Callable<Integer> {
         } else {
             place.print(lines(findings, place.colours()));
         }
-        boolean isWell =
-                findings.stream()
-                        .noneMatch(found -> found.verdict() == MachineFinding.Verdict.FAIL);
+        boolean isWell = findings.stream().noneMatch(found -> found.verdict() == MachineFinding.Verdict.FAIL);
         return isWell ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private static List<String> lines(List<MachineFinding> findings, AnsiColours colours) {
-        int widest = findings.stream().mapToInt(found -> found.check().length()).max().orElse(0);
+        int widest = findings.stream()
+                .mapToInt(found -> found.check().length())
+                .max()
+                .orElse(0);
         List<String> lines = new ArrayList<>();
         for (MachineFinding found : findings) {
-            lines.add(
-                    verdict(found, colours)
-                            + "  "
-                            + found.check()
-                            + " ".repeat(widest - found.check().length())
-                            + "  "
-                            + found.what());
+            lines.add(verdict(found, colours)
+                    + "  "
+                    + found.check()
+                    + " ".repeat(widest - found.check().length())
+                    + "  "
+                    + found.what());
             found.remedy().ifPresent(remedy -> lines.add(" ".repeat(widest + 8) + remedy));
         }
         return lines;

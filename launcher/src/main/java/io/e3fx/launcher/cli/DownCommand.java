@@ -27,7 +27,8 @@ final class DownCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
 
     DownCommand(CommandContext place) {
         this.place = place;

@@ -29,7 +29,8 @@ final class E3fxCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     E3fxCommand(Console console) {
         this.console = console;

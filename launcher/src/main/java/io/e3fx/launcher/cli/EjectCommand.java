@@ -41,15 +41,15 @@ final class EjectCommand implements Callable<Integer> {
     /** The file for which the start script keeps such a folder. */
     private static final String EJECTED = "ejected";
 
-    private static final String WHY_IT_STAYS =
-            """
+    private static final String WHY_IT_STAYS = """
             The output of 'e3fx eject' runs from this folder, so later builds leave it here.
             Delete it when nothing uses it any more.
             """;
 
     private final CommandContext place;
 
-    @Mixin private final ClusterOption cluster = new ClusterOption();
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
 
     @Option(
             names = {"-f", "--format"},
@@ -70,10 +70,9 @@ final class EjectCommand implements Callable<Integer> {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
         NodeRuntime runtime = NodeRuntime.find();
-        List<MemberLayout> wanted =
-                MemberNames.allOr(seen, members).stream()
-                        .map(ClusterStatus.Sighted::member)
-                        .toList();
+        List<MemberLayout> wanted = MemberNames.allOr(seen, members).stream()
+                .map(ClusterStatus.Sighted::member)
+                .toList();
         Ejection ejection =
                 new Ejection(seen.layout(), wanted, runtime, owner(seen.layout().folder()));
         place.console().out().print(ejection.text(format));
@@ -102,11 +101,10 @@ final class EjectCommand implements Callable<Integer> {
         } catch (IOException e) {
             place.console()
                     .err()
-                    .println(
-                            "e3fx: this names the jars in "
-                                    + build
-                                    + ", which the next build removes: cannot write there: "
-                                    + e.getMessage());
+                    .println("e3fx: this names the jars in "
+                            + build
+                            + ", which the next build removes: cannot write there: "
+                            + e.getMessage());
         }
     }
 }

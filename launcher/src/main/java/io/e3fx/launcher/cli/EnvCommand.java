@@ -24,12 +24,7 @@ import picocli.CommandLine.Option;
             "etcdctl, 'e3fx ctl' and the other commands of e3fx look at them."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {
-            "0:done",
-            "1:there is no such cluster",
-            "2:wrong arguments",
-            "3:it does not run"
-        },
+        exitCodeList = {"0:done", "1:there is no such cluster", "2:wrong arguments", "3:it does not run"},
         footer = {
             "",
             "Examples:",
@@ -52,7 +47,8 @@ final class EnvCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
 
     @Option(
             names = {"-s", "--shell"},
@@ -81,9 +77,7 @@ final class EnvCommand implements Callable<Integer> {
         if (!seen.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        values(known, seen)
-                .forEach(
-                        (name, value) -> place.console().out().println(set(language, name, value)));
+        values(known, seen).forEach((name, value) -> place.console().out().println(set(language, name, value)));
         return ExitCode.OK;
     }
 
@@ -93,9 +87,7 @@ final class EnvCommand implements Callable<Integer> {
         values.put(VARIABLES.get(1), "2");
         values.put(
                 VARIABLES.get(2),
-                seen.layout().endpoints().stream()
-                        .map(Endpoint::toString)
-                        .collect(Collectors.joining(",")));
+                seen.layout().endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
         return values;
     }
 
@@ -104,9 +96,8 @@ final class EnvCommand implements Callable<Integer> {
         if (program.endsWith("fish")) {
             return Shell.FISH;
         }
-        boolean isPowershell =
-                program.endsWith("pwsh")
-                        || (program.isEmpty() && place.environment().containsKey("PSModulePath"));
+        boolean isPowershell = program.endsWith("pwsh")
+                || (program.isEmpty() && place.environment().containsKey("PSModulePath"));
         return isPowershell ? Shell.POWERSHELL : Shell.SH;
     }
 

@@ -20,8 +20,7 @@ final class FailedMember {
      *
      * @param sentence the failure
      */
-    static List<String> lines(
-            ClusterLayout cluster, MemberLayout member, String sentence, Quorum quorum) {
+    static List<String> lines(ClusterLayout cluster, MemberLayout member, String sentence, Quorum quorum) {
         List<String> lines = new ArrayList<>();
         lines.add(sentence);
         lines.add("  log: " + member.logFile());
@@ -43,13 +42,7 @@ final class FailedMember {
         List<String> lines = new ArrayList<>();
         for (ClusterStatus.Sighted seen : cluster.members()) {
             sentence(seen)
-                    .ifPresent(line ->
-                            lines.addAll(
-                                    lines(
-                                            cluster.layout(),
-                                            seen.member(),
-                                            line,
-                                            cluster.quorum())));
+                    .ifPresent(line -> lines.addAll(lines(cluster.layout(), seen.member(), line, cluster.quorum())));
         }
         return lines;
     }
@@ -57,7 +50,9 @@ final class FailedMember {
     /** The failure of each, in one line, while others run. */
     static List<String> sentences(ClusterStatus cluster) {
         return cluster.isRunning()
-                ? cluster.members().stream().flatMap(seen -> sentence(seen).stream()).toList()
+                ? cluster.members().stream()
+                        .flatMap(seen -> sentence(seen).stream())
+                        .toList()
                 : List.of();
     }
 

@@ -30,8 +30,7 @@ final class FaultCommands {
                 paramLabel = "TIME",
                 defaultValue = "60s",
                 converter = TimeSpanOption.class,
-                description =
-                        "After that it is over by itself: 30s, 5m, 1m30s, up to 1h (default: 60s).")
+                description = "After that it is over by itself: 30s, 5m, 1m30s, up to 1h (default: 60s).")
         private Duration time = Duration.ofMinutes(1);
 
         Duration time(CommandSpec spec) {
@@ -43,8 +42,7 @@ final class FaultCommands {
         if (time.isPositive() && time.compareTo(most) <= 0) {
             return time;
         }
-        throw new ParameterException(
-                spec.commandLine(), option + " is 1ms to " + TimeSpan.format(most));
+        throw new ParameterException(spec.commandLine(), option + " is 1ms to " + TimeSpan.format(most));
     }
 
     /** {@code e3fx isolate MEMBER}. */
@@ -61,22 +59,21 @@ final class FaultCommands {
                 "2:wrong arguments",
                 "3:the cluster does not run"
             },
-            footer = {
-                "",
-                "Examples:",
-                "  e3fx isolate etcd2",
-                "  e3fx isolate -c demo etcd1 --for 5m"
-            })
+            footer = {"", "Examples:", "  e3fx isolate etcd2", "  e3fx isolate -c demo etcd1 --for 5m"})
     static final class Isolate implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
-        @Mixin private final Lasting lasting = new Lasting();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
+
+        @Mixin
+        private final Lasting lasting = new Lasting();
 
         @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
         private String member = "";
 
-        @Spec private CommandSpec spec = CommandSpec.create();
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
 
         Isolate(CommandContext place) {
             this.place = place;
@@ -103,16 +100,12 @@ final class FaultCommands {
                 "2:wrong arguments",
                 "3:the cluster does not run"
             },
-            footer = {
-                "",
-                "Examples:",
-                "  e3fx slow etcd2",
-                "  e3fx slow -c demo etcd1 --by 1s --for 5m"
-            })
+            footer = {"", "Examples:", "  e3fx slow etcd2", "  e3fx slow -c demo etcd1 --by 1s --for 5m"})
     static final class Slow implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
 
         @Option(
                 names = "--by",
@@ -122,12 +115,14 @@ final class FaultCommands {
                 description = "How much longer each message takes, up to 1m (default: 200ms).")
         private Duration by = Duration.ofMillis(200);
 
-        @Mixin private final Lasting lasting = new Lasting();
+        @Mixin
+        private final Lasting lasting = new Lasting();
 
         @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
         private String member = "";
 
-        @Spec private CommandSpec spec = CommandSpec.create();
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
 
         Slow(CommandContext place) {
             this.place = place;
@@ -135,9 +130,7 @@ final class FaultCommands {
 
         @Override
         public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-            Order order =
-                    new Order.Slow(
-                            member, within(spec, "--by", by, LONGEST_DELAY), lasting.time(spec));
+            Order order = new Order.Slow(member, within(spec, "--by", by, LONGEST_DELAY), lasting.time(spec));
             return MemberOrder.give(place, cluster, Optional.of(member), order);
         }
     }
@@ -160,12 +153,10 @@ final class FaultCommands {
     static final class Heal implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
 
-        @Parameters(
-                arity = "0..1",
-                paramLabel = "MEMBER",
-                description = "A member (default: all that run).")
+        @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "A member (default: all that run).")
         private Optional<String> member = Optional.empty();
 
         Heal(CommandContext place) {

@@ -19,34 +19,26 @@ final class FaultWords {
 
     /** Such as {@code isolated for 58s, clock 5s behind}; empty when nothing goes wrong. */
     static String of(Optional<MemberFaults> told) {
-        return told.map(FaultWords::words).orElse(List.of()).stream()
-                .collect(Collectors.joining(", "));
+        return told.map(FaultWords::words).orElse(List.of()).stream().collect(Collectors.joining(", "));
     }
 
     private static List<String> words(MemberFaults told) {
-        List<String> words =
-                told.faults().stream()
-                        .map(FaultWords::words)
-                        .collect(Collectors.toCollection(java.util.ArrayList::new));
+        List<String> words = told.faults().stream()
+                .map(FaultWords::words)
+                .collect(Collectors.toCollection(java.util.ArrayList::new));
         Duration shift = told.clockShift();
         if (!shift.isZero()) {
-            words.add(
-                    "clock "
-                            + TimeSpan.format(shift.abs())
-                            + (shift.isNegative() ? " behind" : " ahead"));
+            words.add("clock " + TimeSpan.format(shift.abs()) + (shift.isNegative() ? " behind" : " ahead"));
         }
         return words;
     }
 
     private static String words(MemberFault fault) {
-        String what =
-                switch (fault.effect()) {
-                    case Effect.Drop() -> fault.isTotal() ? "isolated" : "cut off";
-                    case Effect.Refuse() -> fault.isTotal() ? "refused" : "partly refused";
-                    case Effect.Delay(Duration by) ->
-                            (fault.isTotal() ? "slow by " : "partly slow by ")
-                                    + TimeSpan.format(by);
-                };
+        String what = switch (fault.effect()) {
+            case Effect.Drop() -> fault.isTotal() ? "isolated" : "cut off";
+            case Effect.Refuse() -> fault.isTotal() ? "refused" : "partly refused";
+            case Effect.Delay(Duration by) -> (fault.isTotal() ? "slow by " : "partly slow by ") + TimeSpan.format(by);
+        };
         // In full seconds, so that what is left of a minute is not told to the millisecond.
         Duration left = Duration.ofSeconds(Math.max(1, fault.remaining().toSeconds()));
         return what + " for " + TimeSpan.format(left);

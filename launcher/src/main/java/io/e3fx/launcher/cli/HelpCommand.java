@@ -17,7 +17,8 @@ final class HelpCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "COMMAND", description = "The command, such as: ctl set")
     private List<String> path = new ArrayList<>();

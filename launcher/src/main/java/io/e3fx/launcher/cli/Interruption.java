@@ -12,15 +12,14 @@ final class Interruption implements AutoCloseable {
 
     private final Thread command = Thread.currentThread();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread hook =
-            new Thread(() -> {
-                command.interrupt();
-                try {
-                    var _ = closed.await(MOST_SECONDS, TimeUnit.SECONDS);
-                } catch (InterruptedException _) {
-                    Thread.currentThread().interrupt();
-                }
-            });
+    private final Thread hook = new Thread(() -> {
+        command.interrupt();
+        try {
+            var _ = closed.await(MOST_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    });
 
     Interruption() {
         Runtime.getRuntime().addShutdownHook(hook);

@@ -24,7 +24,8 @@ final class LeadCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterOption cluster = new ClusterOption();
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
 
     @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
     private String member = "";

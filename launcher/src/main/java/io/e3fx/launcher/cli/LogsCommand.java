@@ -38,19 +38,18 @@ final class LogsCommand implements Callable<Integer> {
     /** Soon enough for eyes. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    private static final Pattern TIME =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d\\.\\d{3}");
-    private static final List<AnsiColours.Tone> TONES =
-            List.of(
-                    AnsiColours.Tone.CYAN,
-                    AnsiColours.Tone.WARNING,
-                    AnsiColours.Tone.GOOD,
-                    AnsiColours.Tone.MAGENTA,
-                    AnsiColours.Tone.BLUE);
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d\\.\\d{3}");
+    private static final List<AnsiColours.Tone> TONES = List.of(
+            AnsiColours.Tone.CYAN,
+            AnsiColours.Tone.WARNING,
+            AnsiColours.Tone.GOOD,
+            AnsiColours.Tone.MAGENTA,
+            AnsiColours.Tone.BLUE);
 
     private final CommandContext place;
 
-    @Mixin private final ClusterOption cluster = new ClusterOption();
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
 
     @Option(
             names = {"-f", "--follow"},
@@ -67,7 +66,8 @@ final class LogsCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Only these members.")
     private List<String> members = new ArrayList<>();
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     LogsCommand(CommandContext place) {
         this.place = place;
@@ -80,8 +80,7 @@ final class LogsCommand implements Callable<Integer> {
     private record Source(LogTail tail, String prefix) {}
 
     @Override
-    public Integer call()
-            throws CommandFailure, ClusterException, IOException, InterruptedException {
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (count < 0) {
             throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
         }
@@ -104,16 +103,14 @@ final class LogsCommand implements Callable<Integer> {
     }
 
     private static List<Source> sources(List<ClusterStatus.Sighted> members, AnsiColours colours) {
-        int widest = members.stream().mapToInt(m -> m.member().name().length()).max().orElse(0);
+        int widest =
+                members.stream().mapToInt(m -> m.member().name().length()).max().orElse(0);
         List<Source> sources = new ArrayList<>();
         for (ClusterStatus.Sighted member : members) {
             String name = member.member().name();
             AnsiColours.Tone tone = TONES.get(sources.size() % TONES.size());
             String prefix =
-                    members.size() == 1
-                            ? ""
-                            : colours.paint(
-                                    tone, name + " ".repeat(widest - name.length()) + " | ");
+                    members.size() == 1 ? "" : colours.paint(tone, name + " ".repeat(widest - name.length()) + " | ");
             sources.add(new Source(new LogTail(member.member()), prefix));
         }
         return sources;

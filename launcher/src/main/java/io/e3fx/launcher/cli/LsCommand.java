@@ -25,7 +25,8 @@ final class LsCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final JsonOption json = new JsonOption();
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     LsCommand(CommandContext place) {
         this.place = place;
@@ -50,10 +51,9 @@ final class LsCommand implements Callable<Integer> {
 
         /** How many members have a process, paused or not. */
         OptionalLong up() {
-            return number(cluster ->
-                    cluster.members().stream()
-                            .filter(member -> member.state().process().isPresent())
-                            .count());
+            return number(cluster -> cluster.members().stream()
+                    .filter(member -> member.state().process().isPresent())
+                    .count());
         }
 
         OptionalLong members() {
@@ -66,8 +66,7 @@ final class LsCommand implements Callable<Integer> {
         }
 
         private OptionalLong number(ToLongFunction<ClusterStatus> of) {
-            return seen.map(cluster -> OptionalLong.of(of.applyAsLong(cluster)))
-                    .orElseGet(OptionalLong::empty);
+            return seen.map(cluster -> OptionalLong.of(of.applyAsLong(cluster))).orElseGet(OptionalLong::empty);
         }
     }
 
@@ -83,9 +82,7 @@ final class LsCommand implements Callable<Integer> {
             for (Line line : lines) {
                 line.failures()
                         .forEach(failure ->
-                                place.console()
-                                        .out()
-                                        .println(line.known().name() + ": " + failure));
+                                place.console().out().println(line.known().name() + ": " + failure));
             }
         }
         return ExitCode.OK;
@@ -102,18 +99,17 @@ final class LsCommand implements Callable<Integer> {
     private static Table table(List<Line> lines) {
         Table table = new Table("Name", "State", "Up", "Client ports", "Data");
         for (Line line : lines) {
-            table.row(
-                    List.of(
-                            Cell.of(line.known().name()),
-                            Cell.of(line.state(), tone(line.state())),
-                            Cell.of(
-                                    line.seen().isPresent()
-                                            ? line.up().getAsLong()
-                                                    + " of "
-                                                    + line.members().getAsLong()
-                                            : ""),
-                            Cell.of(ports(line)),
-                            Cell.of(Amounts.bytes(line.bytes()))));
+            table.row(List.of(
+                    Cell.of(line.known().name()),
+                    Cell.of(line.state(), tone(line.state())),
+                    Cell.of(
+                            line.seen().isPresent()
+                                    ? line.up().getAsLong()
+                                            + " of "
+                                            + line.members().getAsLong()
+                                    : ""),
+                    Cell.of(ports(line)),
+                    Cell.of(Amounts.bytes(line.bytes()))));
         }
         return table;
     }
@@ -141,9 +137,7 @@ final class LsCommand implements Callable<Integer> {
             out.writeStringProperty("name", line.known().name());
             out.writeStringProperty("state", line.state());
             JsonOption.field(
-                    out,
-                    "ownerPid",
-                    line.seen().map(ClusterStatus::ownerPid).orElseGet(OptionalLong::empty));
+                    out, "ownerPid", line.seen().map(ClusterStatus::ownerPid).orElseGet(OptionalLong::empty));
             JsonOption.field(out, "members", line.members());
             JsonOption.field(out, "up", line.up());
             renderUrls(out, line.seen());

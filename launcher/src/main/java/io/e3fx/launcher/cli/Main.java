@@ -44,11 +44,10 @@ public final class Main {
             line = commandLine(console, environment);
         } catch (InvalidPathException e) {
             console.err()
-                    .println(
-                            "e3fx: the folder for data, "
-                                    + e.getInput()
-                                    + ", cannot be reached in this locale: set LC_ALL to one with UTF-8, such as"
-                                    + " C.UTF-8");
+                    .println("e3fx: the folder for data, "
+                            + e.getInput()
+                            + ", cannot be reached in this locale: set LC_ALL to one with UTF-8, such as"
+                            + " C.UTF-8");
             return ExitCode.FAILED;
         }
         try {
@@ -69,11 +68,10 @@ public final class Main {
         line.addSubcommand(new VersionCommand(console));
         addHelp(line);
         line.getCommandSpec()
-                .addOption(
-                        OptionSpec.builder("-V", "--version")
-                                .versionHelp(true)
-                                .description("Show the version.")
-                                .build());
+                .addOption(OptionSpec.builder("-V", "--version")
+                        .versionHelp(true)
+                        .description("Show the version.")
+                        .build());
         configure(line, console);
         takeAnyCase(line);
         return line;
@@ -107,12 +105,11 @@ public final class Main {
 
     /** Words that are a choice of ours may be written in any case; those of {@code ctl} are etcdctl's. */
     private static void takeAnyCase(CommandLine line) {
-        line.getSubcommands()
-                .forEach((name, command) -> {
-                    if (!name.equals(CTL)) {
-                        command.setCaseInsensitiveEnumValuesAllowed(true);
-                    }
-                });
+        line.getSubcommands().forEach((name, command) -> {
+            if (!name.equals(CTL)) {
+                command.setCaseInsensitiveEnumValuesAllowed(true);
+            }
+        });
     }
 
     /** Reads the arguments of {@code ctl} as etcdctl does, and the others as picocli does. */
@@ -128,11 +125,10 @@ public final class Main {
 
     private static void addHelp(CommandLine line) {
         line.getCommandSpec()
-                .addOption(
-                        OptionSpec.builder("-h", "--help")
-                                .usageHelp(true)
-                                .description("Show this help.")
-                                .build());
+                .addOption(OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Show this help.")
+                        .build());
         line.getSubcommands().values().stream().distinct().forEach(Main::addHelp);
     }
 
@@ -145,10 +141,9 @@ public final class Main {
         line.setParameterExceptionHandler((problem, args) -> explain(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {
             String message = Optional.ofNullable(failure.getMessage()).orElse(failure.toString());
-            boolean isOurs =
-                    failure instanceof CommandFailure
-                            || failure instanceof ClusterException
-                            || failure instanceof IOException;
+            boolean isOurs = failure instanceof CommandFailure
+                    || failure instanceof ClusterException
+                    || failure instanceof IOException;
             console.err().println("e3fx: " + (isOurs ? "" : "internal error: ") + message);
             return switch (failure) {
                 case CommandFailure e -> e.exitCode();
@@ -161,11 +156,7 @@ public final class Main {
     /** The message about an unknown command, or about too many words for a known one. */
     private static String noCommand(CommandLine line, String name) {
         if (line.getSubcommands().isEmpty()) {
-            return "'"
-                    + line.getCommandSpec().name()
-                    + "' does not know what to do with '"
-                    + name
-                    + "'";
+            return "'" + line.getCommandSpec().name() + "' does not know what to do with '" + name + "'";
         }
         return "there is no command '"
                 + name
@@ -179,8 +170,7 @@ public final class Main {
     private static int explain(ParameterException problem, Console console) {
         CommandSpec command = problem.getCommandLine().getCommandSpec();
         boolean isCtl = command.qualifiedName().startsWith("e3fx " + CTL);
-        if (problem instanceof UnmatchedArgumentException unmatched
-                && !unmatched.isUnknownOption()) {
+        if (problem instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
             String name = unmatched.getUnmatched().getFirst();
             if (isCtl) {
                 console.err().println("No help topic for '" + name + "'");
@@ -191,12 +181,11 @@ public final class Main {
             console.err().println("Try: e3fx help");
             return ExitCode.USAGE;
         }
-        String message =
-                Optional.ofNullable(problem.getMessage())
-                        .orElse("bad arguments")
-                        .lines()
-                        .findFirst()
-                        .orElse("");
+        String message = Optional.ofNullable(problem.getMessage())
+                .orElse("bad arguments")
+                .lines()
+                .findFirst()
+                .orElse("");
         console.err().println(command.qualifiedName() + ": " + message);
         console.err().println("Try: " + command.qualifiedName() + " --help");
         return isCtl ? Ctl.status(problem) : ExitCode.USAGE;

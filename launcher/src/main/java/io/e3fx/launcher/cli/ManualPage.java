@@ -16,13 +16,10 @@ public final class ManualPage {
 
     /** The page in the language of {@code man}. */
     static String text(CommandLine line) {
-        String does =
-                line.getCommandSpec().usageMessage().description()[0].replaceFirst("\\.$", "");
+        String does = line.getCommandSpec().usageMessage().description()[0].replaceFirst("\\.$", "");
         StringBuilder page = new StringBuilder(".TH E3FX 1\n.SH NAME\ne3fx \\- " + does + "\n");
         addHelp(page, line);
-        line.getSubcommands().values().stream()
-                .distinct()
-                .forEach(command -> addHelp(page, command));
+        line.getSubcommands().values().stream().distinct().forEach(command -> addHelp(page, command));
         return page.toString();
     }
 

@@ -15,24 +15,21 @@ final class MemberNames {
      * @throws CommandFailure when there is none; names the nearest, or all
      */
     static ClusterStatus.Sighted require(ClusterStatus seen, String name) throws CommandFailure {
-        List<String> names = seen.members().stream().map(member -> member.member().name()).toList();
+        List<String> names =
+                seen.members().stream().map(member -> member.member().name()).toList();
         return seen.member(name)
-                .orElseThrow(() ->
-                        new CommandFailure(
-                                ExitCode.FAILED,
-                                "there is no member '"
-                                        + name
-                                        + "'"
-                                        + SimilarWord.to(name, names)
-                                                .map(near -> ": did you mean '" + near + "'?")
-                                                .orElse(
-                                                        ": there are "
-                                                                + String.join(", ", names))));
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED,
+                        "there is no member '"
+                                + name
+                                + "'"
+                                + SimilarWord.to(name, names)
+                                        .map(near -> ": did you mean '" + near + "'?")
+                                        .orElse(": there are " + String.join(", ", names))));
     }
 
     /** The members of these names, or all when none is named; each once. */
-    static List<ClusterStatus.Sighted> allOr(ClusterStatus seen, List<String> names)
-            throws CommandFailure {
+    static List<ClusterStatus.Sighted> allOr(ClusterStatus seen, List<String> names) throws CommandFailure {
         if (names.isEmpty()) {
             return seen.members();
         }

@@ -14,8 +14,7 @@ final class MemberOrder {
     private MemberOrder() {}
 
     /** Gives it and says what came of it; the member must be there and awake. */
-    static int give(
-            CommandContext place, ClusterOption cluster, Optional<String> member, Order order)
+    static int give(CommandContext place, ClusterOption cluster, Optional<String> member, Order order)
             throws CommandFailure, ClusterException, InterruptedException {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
@@ -40,13 +39,11 @@ final class MemberOrder {
         switch (member.state()) {
             case MemberState.Up _ -> {}
             case MemberState.Paused _ ->
-                    throw new CommandFailure(
-                            ExitCode.FAILED,
-                            name + " is paused: let it go on with 'e3fx resume " + name + "'");
+                throw new CommandFailure(
+                        ExitCode.FAILED, name + " is paused: let it go on with 'e3fx resume " + name + "'");
             case MemberState.Stopped _, MemberState.Died _ ->
-                    throw new CommandFailure(
-                            ExitCode.FAILED,
-                            name + " does not run: start it with 'e3fx start " + name + "'");
+                throw new CommandFailure(
+                        ExitCode.FAILED, name + " does not run: start it with 'e3fx start " + name + "'");
         }
     }
 }

@@ -69,7 +69,8 @@ final class MemberQueries {
 
         boolean isLeader() {
             return isServing
-                    && stats.filter(said -> said.role() == MemberStats.Role.LEADER).isPresent();
+                    && stats.filter(said -> said.role() == MemberStats.Role.LEADER)
+                            .isPresent();
         }
 
         /** leader, follower or candidate. */
@@ -86,7 +87,8 @@ final class MemberQueries {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Told>> asked = new ArrayList<>();
             for (ClusterStatus.Sighted seen : cluster.members()) {
-                asked.add(threads.submit(() -> ask(seen, client.via(seen.member().endpoint()))));
+                asked.add(
+                        threads.submit(() -> ask(seen, client.via(seen.member().endpoint()))));
             }
             List<Told> told = new ArrayList<>();
             for (Future<Told> one : asked) {
@@ -100,21 +102,18 @@ final class MemberQueries {
 
     /** The keyspace that has auth disabled while the other has it enabled, according to the leader or else any ready member. */
     static Optional<String> unprotectedKeyspace(List<Told> members) throws InterruptedException {
-        Optional<Told> asked =
-                members.stream()
-                        .filter(Told::isLeader)
-                        .findFirst()
-                        .or(() ->
-                                members.stream()
-                                        .filter(told -> told.stats().isPresent())
-                                        .findFirst());
+        Optional<Told> asked = members.stream()
+                .filter(Told::isLeader)
+                .findFirst()
+                .or(() -> members.stream()
+                        .filter(told -> told.stats().isPresent())
+                        .findFirst());
         return asked.isPresent()
                 ? KnownCluster.unprotectedKeyspace(asked.get().seen().member(), IMPATIENT)
                 : Optional.empty();
     }
 
-    private static Told ask(ClusterStatus.Sighted seen, V2Client member)
-            throws InterruptedException {
+    private static Told ask(ClusterStatus.Sighted seen, V2Client member) throws InterruptedException {
         if (!(seen.state() instanceof MemberState.Up)) {
             return Told.nothing(seen);
         }

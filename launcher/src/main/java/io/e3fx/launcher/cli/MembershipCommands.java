@@ -55,7 +55,8 @@ final class MembershipCommands {
     static final class Add implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
 
         @Option(
                 names = "--name",
@@ -102,8 +103,11 @@ final class MembershipCommands {
     static final class Remove implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
-        @Mixin private final YesOption yes = new YesOption();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
+
+        @Mixin
+        private final YesOption yes = new YesOption();
 
         @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
         private String member = "";
@@ -113,8 +117,7 @@ final class MembershipCommands {
         }
 
         @Override
-        public Integer call()
-                throws CommandFailure, ClusterException, InterruptedException, IOException {
+        public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
             KnownCluster known = running(place, cluster, member);
             yes.confirm(place, "the data of the member " + member);
             return give(place, known, new Order.Remove(member));
@@ -139,8 +142,11 @@ final class MembershipCommands {
     static final class Wipe implements Callable<Integer> {
         private final CommandContext place;
 
-        @Mixin private final ClusterOption cluster = new ClusterOption();
-        @Mixin private final YesOption yes = new YesOption();
+        @Mixin
+        private final ClusterOption cluster = new ClusterOption();
+
+        @Mixin
+        private final YesOption yes = new YesOption();
 
         @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
         private String member = "";
@@ -150,8 +156,7 @@ final class MembershipCommands {
         }
 
         @Override
-        public Integer call()
-                throws CommandFailure, ClusterException, InterruptedException, IOException {
+        public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
             KnownCluster known = running(place, cluster, member);
             yes.confirm(place, "the data of the member " + member);
             return give(place, known, new Order.Wipe(member));

@@ -64,7 +64,8 @@ final class OrderCommand implements Callable<Integer> {
     private final CommandContext place;
     private final Kind kind;
 
-    @Mixin private final ClusterOption cluster = new ClusterOption();
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
 
     @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "A member, such as etcd2.")
     private List<String> members = new ArrayList<>();
@@ -81,11 +82,7 @@ final class OrderCommand implements Callable<Integer> {
         line.getCommandSpec()
                 .usageMessage()
                 .description(kind.description)
-                .footer(
-                        "",
-                        "Examples:",
-                        "  e3fx " + name + " etcd2",
-                        "  e3fx " + name + " -c demo etcd1 etcd3");
+                .footer("", "Examples:", "  e3fx " + name + " etcd2", "  e3fx " + name + " -c demo etcd1 etcd3");
         return line;
     }
 
@@ -108,18 +105,15 @@ final class OrderCommand implements Callable<Integer> {
 
     private void refuseWithoutProcess(ClusterStatus seen, String member) throws CommandFailure {
         boolean hasProcess = MemberNames.require(seen, member).state().process().isPresent();
-        boolean needsProcess =
-                switch (kind) {
-                    case START, STOP -> false;
-                    case KILL, PAUSE, RESUME -> true;
-                };
+        boolean needsProcess = switch (kind) {
+            case START, STOP -> false;
+            case KILL, PAUSE, RESUME -> true;
+        };
         if (needsProcess && !hasProcess && seen.isRunning()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    member + " does not run: start it with 'e3fx start " + member + "'");
+                    ExitCode.FAILED, member + " does not run: start it with 'e3fx start " + member + "'");
         }
-        if (kind == Kind.RESUME
-                && MemberNames.require(seen, member).state() instanceof MemberState.Up) {
+        if (kind == Kind.RESUME && MemberNames.require(seen, member).state() instanceof MemberState.Up) {
             throw new CommandFailure(ExitCode.FAILED, member + " is not paused");
         }
     }

@@ -31,16 +31,18 @@ final class PsCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final JsonOption json = new JsonOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     PsCommand(CommandContext place) {
         this.place = place;
     }
 
     /** A member with what the system tells of its process. */
-    private record Line(
-            MemberQueries.Told told, OptionalLong memoryBytes, Optional<Duration> uptime) {}
+    private record Line(MemberQueries.Told told, OptionalLong memoryBytes, Optional<Duration> uptime) {}
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
@@ -48,9 +50,7 @@ final class PsCommand implements Callable<Integer> {
         List<Line> lines = MemberQueries.of(seen).stream().map(PsCommand::line).toList();
         if (json.isWanted()) {
             NodeRuntime runtime = NodeRuntime.find();
-            place.console()
-                    .out()
-                    .println(JsonOption.text(out -> render(out, seen.layout(), runtime, lines)));
+            place.console().out().println(JsonOption.text(out -> render(out, seen.layout(), runtime, lines)));
         } else {
             place.print(table(lines).lines(place.colours()));
             place.print(FailedMember.lines(seen));
@@ -62,47 +62,30 @@ final class PsCommand implements Callable<Integer> {
         Optional<MemberState.Running> process = told.seen().state().process();
         return new Line(
                 told,
-                process.isPresent()
-                        ? ProcessMemory.residentBytes(process.get().pid())
-                        : OptionalLong.empty(),
+                process.isPresent() ? ProcessMemory.residentBytes(process.get().pid()) : OptionalLong.empty(),
                 process.map(MemberState.Running::startedAt)
                         .filter(Instant.EPOCH::isBefore)
                         .map(began -> Duration.between(began, Instant.now())));
     }
 
     private static Table table(List<Line> lines) {
-        Table table =
-                new Table(
-                        "Name",
-                        "Command",
-                        "State",
-                        "Role",
-                        "Term",
-                        "Raft index",
-                        "Memory",
-                        "Uptime",
-                        "Ports");
+        Table table = new Table("Name", "Command", "State", "Role", "Term", "Raft index", "Memory", "Uptime", "Ports");
         for (Line line : lines) {
             MemberQueries.Told told = line.told();
             MemberPorts ports = told.seen().member().ports();
-            table.row(
-                    List.of(
-                            Cell.of(told.name()),
-                            Cell.of("node --name " + told.name() + " ..."),
-                            Cell.of(stateAndFaults(told), tone(told)),
-                            Cell.of(told.role().orElse("")),
-                            Cell.of(text(told.raftTerm())),
-                            Cell.of(text(told.raftIndex())),
-                            Cell.of(
-                                    line.memoryBytes().isPresent()
-                                            ? Amounts.bytes(line.memoryBytes().getAsLong())
-                                            : ""),
-                            Cell.of(line.uptime().map(Amounts::time).orElse("")),
-                            Cell.of(
-                                    ports.clientPort()
-                                            + " (clients), "
-                                            + ports.peerPort()
-                                            + " (peers)")));
+            table.row(List.of(
+                    Cell.of(told.name()),
+                    Cell.of("node --name " + told.name() + " ..."),
+                    Cell.of(stateAndFaults(told), tone(told)),
+                    Cell.of(told.role().orElse("")),
+                    Cell.of(text(told.raftTerm())),
+                    Cell.of(text(told.raftIndex())),
+                    Cell.of(
+                            line.memoryBytes().isPresent()
+                                    ? Amounts.bytes(line.memoryBytes().getAsLong())
+                                    : ""),
+                    Cell.of(line.uptime().map(Amounts::time).orElse("")),
+                    Cell.of(ports.clientPort() + " (clients), " + ports.peerPort() + " (peers)")));
         }
         return table;
     }
@@ -124,17 +107,16 @@ final class PsCommand implements Callable<Integer> {
             case MemberState.Up _ -> "Up (no answer)";
             case MemberState.Paused _ -> "Paused";
             case MemberState.Stopped _ -> "Stopped";
-            case MemberState.Died(var exitCode, var _) ->
-                    exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
+            case MemberState.Died(var exitCode, var _) -> exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
         };
     }
 
     static AnsiColours.Tone tone(MemberQueries.Told told) {
         return switch (told.seen().state()) {
             case MemberState.Up _ ->
-                    told.isServing() && FaultWords.of(told.faults()).isEmpty()
-                            ? AnsiColours.Tone.GOOD
-                            : AnsiColours.Tone.WARNING;
+                told.isServing() && FaultWords.of(told.faults()).isEmpty()
+                        ? AnsiColours.Tone.GOOD
+                        : AnsiColours.Tone.WARNING;
             case MemberState.Paused _ -> AnsiColours.Tone.WARNING;
             case MemberState.Stopped _ -> AnsiColours.Tone.FAINT;
             case MemberState.Died _ -> AnsiColours.Tone.BAD;
@@ -153,13 +135,10 @@ final class PsCommand implements Callable<Integer> {
 
     /** Why it died, for the JSON. */
     static Optional<String> lastWords(MemberQueries.Told told) {
-        return told.seen().state() instanceof MemberState.Died(var _, var lastWords)
-                ? lastWords
-                : Optional.empty();
+        return told.seen().state() instanceof MemberState.Died(var _, var lastWords) ? lastWords : Optional.empty();
     }
 
-    private static void render(
-            JsonGenerator out, ClusterLayout layout, NodeRuntime runtime, List<Line> lines) {
+    private static void render(JsonGenerator out, ClusterLayout layout, NodeRuntime runtime, List<Line> lines) {
         out.writeStartArray();
         for (Line line : lines) {
             MemberQueries.Told told = line.told();
@@ -168,20 +147,15 @@ final class PsCommand implements Callable<Integer> {
             out.writeStartObject();
             out.writeStringProperty("name", told.name());
             out.writeArrayPropertyStart("command");
-            NodeCommand.of(runtime, layout, told.seen().member())
-                    .arguments()
-                    .forEach(out::writeString);
+            NodeCommand.of(runtime, layout, told.seen().member()).arguments().forEach(out::writeString);
             out.writeEndArray();
             out.writeStringProperty("state", stateWord(told));
             JsonOption.field(
-                    out,
-                    "exitCode",
-                    state instanceof MemberState.Died(var code, var _) ? code : OptionalInt.empty());
+                    out, "exitCode", state instanceof MemberState.Died(var code, var _) ? code : OptionalInt.empty());
             JsonOption.field(
                     out,
                     "pid",
-                    process.map(running -> OptionalLong.of(running.pid()))
-                            .orElseGet(OptionalLong::empty));
+                    process.map(running -> OptionalLong.of(running.pid())).orElseGet(OptionalLong::empty));
             JsonOption.field(out, "role", told.role());
             JsonOption.field(out, "raftTerm", told.raftTerm());
             JsonOption.field(out, "raftIndex", told.raftIndex());
@@ -190,9 +164,7 @@ final class PsCommand implements Callable<Integer> {
             JsonOption.field(
                     out,
                     "uptimeSeconds",
-                    line.uptime()
-                            .map(time -> OptionalLong.of(time.toSeconds()))
-                            .orElseGet(OptionalLong::empty));
+                    line.uptime().map(time -> OptionalLong.of(time.toSeconds())).orElseGet(OptionalLong::empty));
             out.writeStringProperty("clientUrl", told.seen().member().endpoint().toString());
             out.writeStringProperty("peerUrl", told.seen().member().peerUrl().toString());
             out.writeStringProperty(

@@ -15,19 +15,16 @@ import picocli.CommandLine.Option;
             "Delete the keys, members' identities and logs of a cluster that does not run.",
             "Its size and ports stay for the next 'up'."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  e3fx reset",
-            "  e3fx reset demo --yes",
-            "  e3fx reset demo --forget"
-        })
+        footer = {"", "Examples:", "  e3fx reset", "  e3fx reset demo --yes", "  e3fx reset demo --forget"})
 final class ResetCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final YesOption yes = new YesOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final YesOption yes = new YesOption();
 
     @Option(names = "--forget", description = "Delete its size and ports too: the whole folder.")
     private boolean forget;
@@ -37,8 +34,7 @@ final class ResetCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call()
-            throws CommandFailure, ClusterException, InterruptedException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         KnownCluster known = place.existing(cluster.name());
         yes.confirmWipe(place, known);
         if (forget) {
@@ -48,11 +44,10 @@ final class ResetCommand implements Callable<Integer> {
             known.wipe(KnownCluster.Extent.DATA);
             place.console()
                     .out()
-                    .println(
-                            known.name()
-                                    + ": the data is deleted; '"
-                                    + UpCommand.line(known.name())
-                                    + "' founds the cluster anew");
+                    .println(known.name()
+                            + ": the data is deleted; '"
+                            + UpCommand.line(known.name())
+                            + "' founds the cluster anew");
         }
         return ExitCode.OK;
     }

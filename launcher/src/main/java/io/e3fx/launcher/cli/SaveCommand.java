@@ -40,35 +40,32 @@ final class SaveCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Parameters(
-            index = "0",
-            paramLabel = "FILE",
-            description = "Where to; asks before it replaces.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Where to; asks before it replaces.")
     private Path file = Path.of("");
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final YesOption yes = new YesOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final YesOption yes = new YesOption();
 
     SaveCommand(CommandContext place) {
         this.place = place;
     }
 
     @Override
-    public Integer call()
-            throws CommandFailure, ClusterException, InterruptedException, IOException {
+    public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         KnownCluster known = place.existing(cluster.name());
         if (Files.isRegularFile(file)) {
             yes.confirm(place, "what is in " + file);
         } else if (Files.exists(file) || !Files.isDirectory(file.resolveSibling("."))) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, file + " is no place for a file: name another");
+            throw new CommandFailure(ExitCode.FAILED, file + " is no place for a file: name another");
         }
         if (known.look().isRunning()) {
             known.save(file);
         } else {
             place.console().err().println("The cluster does not run: starting it for this…");
-            try (LocalCluster started =
-                    LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
+            try (LocalCluster started = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
                 started.start();
                 started.awaitReady(PATIENCE);
                 known.save(file);
@@ -76,13 +73,7 @@ final class SaveCommand implements Callable<Integer> {
         }
         place.console()
                 .out()
-                .println(
-                        known.name()
-                                + ": saved in "
-                                + file
-                                + " ("
-                                + Amounts.bytes(Files.size(file))
-                                + ")");
+                .println(known.name() + ": saved in " + file + " (" + Amounts.bytes(Files.size(file)) + ")");
         return ExitCode.OK;
     }
 }

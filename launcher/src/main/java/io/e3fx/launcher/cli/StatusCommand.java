@@ -42,8 +42,11 @@ final class StatusCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
-    @Mixin private final JsonOption json = new JsonOption();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     StatusCommand(CommandContext place) {
         this.place = place;
@@ -97,8 +100,7 @@ final class StatusCommand implements Callable<Integer> {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
         List<MemberQueries.Told> members = MemberQueries.of(seen);
-        Report report =
-                new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members));
+        Report report = new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members));
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(out -> render(out, report)));
         } else {
@@ -113,18 +115,16 @@ final class StatusCommand implements Callable<Integer> {
 
     private static List<String> lines(Report report, AnsiColours colours) {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "Cluster "
-                        + colours.paint(AnsiColours.Tone.STRONG, report.known().name())
-                        + ": "
-                        + verdict(report, colours));
+        lines.add("Cluster "
+                + colours.paint(AnsiColours.Tone.STRONG, report.known().name())
+                + ": "
+                + verdict(report, colours));
         if (report.health() != Health.STOPPED) {
-            lines.add(
-                    "  Leader      "
-                            + report.leader().map(MemberQueries.Told::name).orElse("none")
-                            + (report.raftTerm().isPresent()
-                                    ? ", term " + report.raftTerm().getAsLong()
-                                    : ""));
+            lines.add("  Leader      "
+                    + report.leader().map(MemberQueries.Told::name).orElse("none")
+                    + (report.raftTerm().isPresent()
+                            ? ", term " + report.raftTerm().getAsLong()
+                            : ""));
             report.etcdIndex().ifPresent(index -> lines.add("  etcd index  " + index));
         }
         report.members().stream()
@@ -133,22 +133,18 @@ final class StatusCommand implements Callable<Integer> {
                 .forEach(line -> lines.add("  On purpose  " + line));
         report.unprotectedKeyspace()
                 .map(api -> "the %1$s keyspace is unprotected: enable %1$s auth too".formatted(api))
-                .ifPresent(line ->
-                        lines.add(
-                                "  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
+                .ifPresent(line -> lines.add("  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
         FailedMember.lines(report.seen()).forEach(line -> lines.add("  " + line));
         lines.add("  Kept by     " + keeper(report.seen()));
-        lines.add(
-                "  Clients     "
-                        + report.seen().layout().endpoints().stream()
-                                .map(Endpoint::toString)
-                                .collect(Collectors.joining(",")));
-        lines.add(
-                "  Data        "
-                        + report.known().folder()
-                        + " ("
-                        + Amounts.bytes(report.known().sizeBytes())
-                        + ")");
+        lines.add("  Clients     "
+                + report.seen().layout().endpoints().stream()
+                        .map(Endpoint::toString)
+                        .collect(Collectors.joining(",")));
+        lines.add("  Data        "
+                + report.known().folder()
+                + " ("
+                + Amounts.bytes(report.known().sizeBytes())
+                + ")");
         return lines;
     }
 
@@ -159,25 +155,17 @@ final class StatusCommand implements Callable<Integer> {
         return switch (report.health()) {
             case HEALTHY -> colours.paint(AnsiColours.Tone.GOOD, "healthy") + ", " + count;
             case DEGRADED -> {
-                String silent =
-                        report.members().stream()
-                                .filter(member -> !member.isServing())
-                                .map(member ->
-                                        member.name()
-                                                + " ("
-                                                + PsCommand.state(member).toLowerCase(Locale.ROOT)
-                                                + ")")
-                                .collect(Collectors.joining(", "));
-                yield colours.paint(AnsiColours.Tone.WARNING, "degraded")
-                        + ", "
-                        + count
-                        + "; not "
-                        + silent;
+                String silent = report.members().stream()
+                        .filter(member -> !member.isServing())
+                        .map(member ->
+                                member.name() + " (" + PsCommand.state(member).toLowerCase(Locale.ROOT) + ")")
+                        .collect(Collectors.joining(", "));
+                yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count + "; not " + silent;
             }
             case NO_LEADER ->
-                    colours.paint(AnsiColours.Tone.BAD, "no leader")
-                            + ": "
-                            + report.seen().quorum().sentence();
+                colours.paint(AnsiColours.Tone.BAD, "no leader")
+                        + ": "
+                        + report.seen().quorum().sentence();
             case STOPPED -> colours.paint(AnsiColours.Tone.FAINT, "stopped");
         };
     }
@@ -185,9 +173,9 @@ final class StatusCommand implements Callable<Integer> {
     private static String keeper(ClusterStatus seen) {
         return switch (seen.keeping()) {
             case OWNED ->
-                    "process "
-                            + (seen.ownerPid().isPresent() ? seen.ownerPid().getAsLong() : "?")
-                            + ", whose end is its own";
+                "process "
+                        + (seen.ownerPid().isPresent() ? seen.ownerPid().getAsLong() : "?")
+                        + ", whose end is its own";
             case DETACHED -> "nobody: it runs until 'down'";
             case NONE -> "nobody";
         };

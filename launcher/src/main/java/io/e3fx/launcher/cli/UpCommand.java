@@ -56,7 +56,8 @@ final class UpCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Mixin private final ClusterArgument cluster = new ClusterArgument();
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
 
     @Option(
             names = {"-m", "--members"},
@@ -88,9 +89,7 @@ final class UpCommand implements Callable<Integer> {
             description = "Return when the members serve, and leave them running until 'down'.")
     private boolean detach;
 
-    @Option(
-            names = "--fresh",
-            description = "Delete the data first; asks on a terminal, never of a running cluster.")
+    @Option(names = "--fresh", description = "Delete the data first; asks on a terminal, never of a running cluster.")
     private boolean fresh;
 
     @Option(
@@ -99,9 +98,11 @@ final class UpCommand implements Callable<Integer> {
             description = "Found a new cluster with all that is in a file of 'save'.")
     private Optional<Path> from = Optional.empty();
 
-    @Mixin private final YesOption yes = new YesOption();
+    @Mixin
+    private final YesOption yes = new YesOption();
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     UpCommand(CommandContext place) {
         this.place = place;
@@ -131,8 +132,7 @@ final class UpCommand implements Callable<Integer> {
                 yes.confirmWipe(place, known);
                 known.wipe(KnownCluster.Extent.DATA);
             }
-            LocalCluster opened =
-                    LocalCluster.open(known.folder(), wished, NodeRuntime.find(), report);
+            LocalCluster opened = LocalCluster.open(known.folder(), wished, NodeRuntime.find(), report);
             ending.closes(opened);
             return serve(opened, report, ending);
         } catch (ClusterException e) {
@@ -145,12 +145,10 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private static void checkFile(Path file, KnownCluster known)
-            throws ClusterException, CommandFailure, IOException {
+    private static void checkFile(Path file, KnownCluster known) throws ClusterException, CommandFailure, IOException {
         new SavedCluster(file).check();
         if (known.exists() && file.toRealPath().startsWith(known.folder().toRealPath())) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, file + " is in the folder of this very cluster: move it");
+            throw new CommandFailure(ExitCode.FAILED, file + " is in the folder of this very cluster: move it");
         }
     }
 
@@ -164,11 +162,7 @@ final class UpCommand implements Callable<Integer> {
             report.ready(opened, UpReport.Afterwards.DETACHED);
             return opened.quorum().isThere() ? ExitCode.OK : ExitCode.FAILED;
         }
-        report.ready(
-                opened,
-                opened.isKeptRunning()
-                        ? UpReport.Afterwards.AS_FOUND
-                        : UpReport.Afterwards.STOPPED);
+        report.ready(opened, opened.isKeptRunning() ? UpReport.Afterwards.AS_FOUND : UpReport.Afterwards.STOPPED);
         ending.serving();
         opened.awaitDown();
         return ExitCode.OK;
@@ -176,8 +170,7 @@ final class UpCommand implements Callable<Integer> {
 
     private ClusterSpec wished() {
         try {
-            return new ClusterSpec(
-                    wish(members), wish(basePort), hostWhitelist, from.map(SavedCluster::new));
+            return new ClusterSpec(wish(members), wish(basePort), hostWhitelist, from.map(SavedCluster::new));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -71,11 +71,7 @@ final class UpReport implements ClusterListener {
     synchronized void founded(ClusterLayout layout) {
         int members = layout.members().size();
         console.out()
-                .println(
-                        "Starting "
-                                + members
-                                + (members == 1 ? " member in " : " members in ")
-                                + layout.folder());
+                .println("Starting " + members + (members == 1 ? " member in " : " members in ") + layout.folder());
         checklist.begin(layout);
         isFounded = true;
         redraw();
@@ -141,15 +137,11 @@ final class UpReport implements ClusterListener {
         Table table = new Table("Member", "Client", "Peer", "State");
         try (V2Client client = new V2Client(cluster.layout().endpoints())) {
             for (MemberLayout member : members) {
-                table.row(
-                        List.of(
-                                Cell.of(member.name()),
-                                Cell.of(Integer.toString(member.ports().clientPort())),
-                                Cell.of(Integer.toString(member.ports().peerPort())),
-                                Cell.of(
-                                        state(
-                                                cluster.status(member.name()),
-                                                client.via(member.endpoint())))));
+                table.row(List.of(
+                        Cell.of(member.name()),
+                        Cell.of(Integer.toString(member.ports().clientPort())),
+                        Cell.of(Integer.toString(member.ports().peerPort())),
+                        Cell.of(state(cluster.status(member.name()), client.via(member.endpoint())))));
             }
         }
         List<String> lines = new ArrayList<>();
@@ -165,8 +157,7 @@ final class UpReport implements ClusterListener {
         for (MemberLayout member : members) {
             if (cluster.status(member.name()) instanceof NodeStatus.Failed failed) {
                 String sentence = failed.sentence(member.name());
-                lines.addAll(
-                        FailedMember.lines(cluster.layout(), member, sentence, cluster.quorum()));
+                lines.addAll(FailedMember.lines(cluster.layout(), member, sentence, cluster.quorum()));
                 lines.add("");
             }
         }
@@ -182,11 +173,9 @@ final class UpReport implements ClusterListener {
                 switch (afterwards) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";
                     case AS_FOUND ->
-                            "Ctrl+C ends this command alone. The members were to go on without it: "
-                                    + nextCommands(cluster.layout());
-                    case DETACHED ->
-                            "The members go on without this command: "
-                                    + nextCommands(cluster.layout());
+                        "Ctrl+C ends this command alone. The members were to go on without it: "
+                                + nextCommands(cluster.layout());
+                    case DETACHED -> "The members go on without this command: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join(System.lineSeparator(), lines));
         isServing = true;
@@ -234,11 +223,7 @@ final class UpReport implements ClusterListener {
 
     private static String nextCommands(ClusterLayout layout) {
         String name = String.valueOf(layout.folder().getFileName());
-        return "see '"
-                + UpCommand.line("ps", name)
-                + "', stop them with '"
-                + UpCommand.line("down", name)
-                + "'.";
+        return "see '" + UpCommand.line("ps", name) + "', stop them with '" + UpCommand.line("down", name) + "'.";
     }
 
     /**

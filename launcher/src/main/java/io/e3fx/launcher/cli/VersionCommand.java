@@ -31,9 +31,8 @@ final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String version =
-                Optional.ofNullable(VersionCommand.class.getPackage().getImplementationVersion())
-                        .orElse("(not packaged)");
+        String version = Optional.ofNullable(VersionCommand.class.getPackage().getImplementationVersion())
+                .orElse("(not packaged)");
         return new String[] {"e3fx " + version, "Java " + Runtime.version()};
     }
 }

@@ -51,8 +51,7 @@ final class YesOption {
         }
         if (!place.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "this deletes " + what + ": say --yes, since there is no terminal to ask on");
+                    ExitCode.FAILED, "this deletes " + what + ": say --yes, since there is no terminal to ask on");
         }
         if (!place.console().confirm("Delete " + what + "?")) {
             throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");

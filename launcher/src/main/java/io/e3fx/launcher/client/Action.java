@@ -35,6 +35,8 @@ public enum Action {
 
     /** The action with this name in the v2 API; absent for an unknown name. */
     public static Optional<Action> ofWireName(String name) {
-        return Arrays.stream(values()).filter(action -> action.wireName.equals(name)).findFirst();
+        return Arrays.stream(values())
+                .filter(action -> action.wireName.equals(name))
+                .findFirst();
     }
 }

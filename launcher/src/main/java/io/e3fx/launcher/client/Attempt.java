@@ -35,9 +35,7 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
     /** An attempt that ended with this failure. */
     public static Attempt of(Endpoint endpoint, Throwable failure) {
         OptionalInt status =
-                failure instanceof ServerFaultException fault
-                        ? OptionalInt.of(fault.status())
-                        : OptionalInt.empty();
+                failure instanceof ServerFaultException fault ? OptionalInt.of(fault.status()) : OptionalInt.empty();
         return new Attempt(endpoint, kind(failure), FailureText.of(failure), status);
     }
 
@@ -47,14 +45,14 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
             case OtherClusterException _ -> Kind.OTHER_CLUSTER;
             case NoAnswerException _ -> Kind.TIMED_OUT;
             case NotSentException e ->
-                    switch (e.getCause()) {
-                        case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
-                        case SSLException _ -> Kind.NOT_TRUSTED;
-                        case ServerFaultException fault -> kind(fault);
-                        case OtherClusterException other -> kind(other);
-                        case NoAnswerException silent -> kind(silent);
-                        case null, default -> Kind.NOT_CONNECTED;
-                    };
+                switch (e.getCause()) {
+                    case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
+                    case SSLException _ -> Kind.NOT_TRUSTED;
+                    case ServerFaultException fault -> kind(fault);
+                    case OtherClusterException other -> kind(other);
+                    case NoAnswerException silent -> kind(silent);
+                    case null, default -> Kind.NOT_CONNECTED;
+                };
             default -> Kind.BROKEN;
         };
     }

@@ -28,11 +28,10 @@ public final class ByteText {
     }
 
     private static String escaped(byte[] bytes) {
-        var decoder =
-                StandardCharsets.UTF_8
-                        .newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPORT)
-                        .onUnmappableCharacter(CodingErrorAction.REPORT);
+        var decoder = StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPORT)
+                .onUnmappableCharacter(CodingErrorAction.REPORT);
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
         for (CoderResult result = decoder.decode(in, out, true);
@@ -79,24 +78,20 @@ public final class ByteText {
 
     private static boolean isEscape(String text, int at) {
         char c = text.charAt(at);
-        return c >= FIRST
-                && c <= LAST
-                && (at == 0 || !Character.isHighSurrogate(text.charAt(at - 1)));
+        return c >= FIRST && c <= LAST && (at == 0 || !Character.isHighSurrogate(text.charAt(at - 1)));
     }
 
     private static byte[] encoded(String text) {
         try {
-            ByteBuffer bytes =
-                    StandardCharsets.UTF_8
-                            .newEncoder()
-                            .onMalformedInput(CodingErrorAction.REPORT)
-                            .encode(CharBuffer.wrap(text));
+            ByteBuffer bytes = StandardCharsets.UTF_8
+                    .newEncoder()
+                    .onMalformedInput(CodingErrorAction.REPORT)
+                    .encode(CharBuffer.wrap(text));
             byte[] exact = new byte[bytes.remaining()];
             bytes.get(exact);
             return exact;
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    "the text has half of a surrogate pair, which has no bytes in UTF-8", e);
+            throw new IllegalArgumentException("the text has half of a surrogate pair, which has no bytes in UTF-8", e);
         }
     }
 }

@@ -39,17 +39,11 @@ public record ClientLimits(
     /** 2 s to connect, 10 s to an answer, 30 s of silence in a body, replies of 1 GiB, events of 128 MiB. */
     public static ClientLimits defaults() {
         return new ClientLimits(
-                Duration.ofSeconds(2),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(30),
-                1L << 30,
-                128 << 20,
-                4000);
+                Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30), 1L << 30, 128 << 20, 4000);
     }
 
     /** The same with other times to connect and to be answered. */
     public ClientLimits withTimeouts(Duration connect, Duration answer) {
-        return new ClientLimits(
-                connect, answer, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+        return new ClientLimits(connect, answer, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
     }
 }

@@ -44,14 +44,12 @@ public record ClientOptions(
 
     /** The same, asking as this user. */
     public ClientOptions withCredentials(Credentials user) {
-        return new ClientOptions(
-                limits, Optional.of(user), tls, listener, cluster, writing, separator);
+        return new ClientOptions(limits, Optional.of(user), tls, listener, cluster, writing, separator);
     }
 
     /** The same with this TLS. */
     public ClientOptions withTls(SSLContext context) {
-        return new ClientOptions(
-                limits, credentials, Optional.of(context), listener, cluster, writing, separator);
+        return new ClientOptions(limits, credentials, Optional.of(context), listener, cluster, writing, separator);
     }
 
     /** The same with another listener. */
@@ -61,8 +59,7 @@ public record ClientOptions(
 
     /** The same for a connection to one cluster. */
     public ClientOptions withCluster(ClusterIdentity identity) {
-        return new ClientOptions(
-                limits, credentials, tls, listener, Optional.of(identity), writing, separator);
+        return new ClientOptions(limits, credentials, tls, listener, Optional.of(identity), writing, separator);
     }
 
     /** The same for a connection over which this rule decides what may be written. */

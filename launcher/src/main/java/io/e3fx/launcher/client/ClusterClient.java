@@ -34,8 +34,7 @@ public interface ClusterClient extends AutoCloseable {
      * @return the directory without its children, or the key, if it is one; error {@link ErrorCode#KEY_NOT_FOUND} when there
      *     is neither
      */
-    Reply<KeyNode> list(String directory, Listing listing)
-            throws EtcdException, InterruptedException;
+    Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException;
 
     /** Changes keys. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException;

@@ -75,24 +75,18 @@ public final class ClusterIdentity {
      * @param leastIndex what that must be at least: 0 for an answer that may be old
      * @throws OtherClusterException when it is a member of another cluster
      */
-    public synchronized void answered(
-            Endpoint member, Optional<String> told, OptionalLong index, long leastIndex)
+    public synchronized void answered(Endpoint member, Optional<String> told, OptionalLong index, long leastIndex)
             throws OtherClusterException {
         if (told.isPresent() && id.isPresent() && !told.equals(id)) {
-            throw new OtherClusterException(
-                    "another cluster answers: " + told.get() + " instead of " + id.get());
+            throw new OtherClusterException("another cluster answers: " + told.get() + " instead of " + id.get());
         }
         if (index.isPresent() && index.getAsLong() < leastIndex) {
             throw new OtherClusterException(
-                    "another cluster answers: its newest index is "
-                            + index.getAsLong()
-                            + ", and was "
-                            + leastIndex);
+                    "another cluster answers: its newest index is " + index.getAsLong() + ", and was " + leastIndex);
         }
         id = id.or(() -> told);
         newestIndex = Math.max(newestIndex, index.orElse(0));
-        vouchedNanos.computeIfPresent(
-                member, (_, since) -> isRecent(since) ? System.nanoTime() : since);
+        vouchedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? System.nanoTime() : since);
     }
 
     private static boolean isRecent(long sinceNanos) {

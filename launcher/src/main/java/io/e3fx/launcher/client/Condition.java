@@ -16,8 +16,7 @@ public record Condition(OptionalLong prevIndex, Optional<String> prevValue) {
             throw new IllegalArgumentException("a condition needs an index or a value");
         }
         if (prevIndex.isPresent() && prevIndex.getAsLong() <= 0) {
-            throw new IllegalArgumentException(
-                    "a modifiedIndex is positive: " + prevIndex.getAsLong());
+            throw new IllegalArgumentException("a modifiedIndex is positive: " + prevIndex.getAsLong());
         }
         if (prevValue.isPresent() && prevValue.get().isEmpty()) {
             throw new IllegalArgumentException("the v2 API cannot compare with an empty value");

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * @param uri scheme http or https, a host, and nothing behind the port; a final slash is dropped
  */
 public record Endpoint(URI uri) {
-    private static final Pattern WITH_UNDERSCORE =
-            Pattern.compile("[A-Za-z0-9.-]*_[A-Za-z0-9._-]*(:[0-9]{1,5})?");
+    private static final Pattern WITH_UNDERSCORE = Pattern.compile("[A-Za-z0-9.-]*_[A-Za-z0-9._-]*(:[0-9]{1,5})?");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
@@ -62,12 +61,11 @@ public record Endpoint(URI uri) {
      * @throws IllegalArgumentException when one of them is none, or there is none at all
      */
     public static List<Endpoint> parseList(String text) {
-        List<Endpoint> endpoints =
-                Arrays.stream(text.split(","))
-                        .filter(part -> !part.isBlank())
-                        .map(Endpoint::parse)
-                        .distinct()
-                        .toList();
+        List<Endpoint> endpoints = Arrays.stream(text.split(","))
+                .filter(part -> !part.isBlank())
+                .map(Endpoint::parse)
+                .distinct()
+                .toList();
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException("URL is empty");
         }

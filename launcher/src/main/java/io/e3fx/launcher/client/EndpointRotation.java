@@ -63,8 +63,7 @@ public final class EndpointRotation {
      * @throws RefusedException with {@link ErrorCode#READ_ONLY} for a write that the connection does not allow: it is not
      *     sent
      */
-    public <T> T ask(boolean isRead, Question<T> question)
-            throws EtcdException, InterruptedException {
+    public <T> T ask(boolean isRead, Question<T> question) throws EtcdException, InterruptedException {
         if (!isRead && !writing.allowsWrites()) {
             throw new RefusedException(EtcdError.READ_ONLY, endpoints.getFirst());
         }
@@ -93,8 +92,7 @@ public final class EndpointRotation {
                 attempts.add(attempt);
             }
         }
-        throw new UnavailableException(
-                attempts, last == null ? new IOException("no endpoint") : last);
+        throw new UnavailableException(attempts, last == null ? new IOException("no endpoint") : last);
     }
 
     /** Whether this failure is really an interruption of the reading thread. */
@@ -107,8 +105,7 @@ public final class EndpointRotation {
     /** Clears the thread's mark and makes the exception that stands for it. */
     public static InterruptedException interruption(IOException e) {
         boolean marked = Thread.interrupted();
-        InterruptedException interruption =
-                new InterruptedException(marked ? "interrupted" : "interrupted already");
+        InterruptedException interruption = new InterruptedException(marked ? "interrupted" : "interrupted already");
         interruption.initCause(e);
         return interruption;
     }

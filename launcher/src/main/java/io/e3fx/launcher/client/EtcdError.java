@@ -15,19 +15,14 @@ import java.util.OptionalLong;
  * @param etcdIndex the cluster's index at that moment; 0 for malformed requests
  */
 public record EtcdError(
-        int httpStatus,
-        OptionalInt errorCode,
-        String message,
-        Optional<String> cause,
-        OptionalLong etcdIndex) {
+        int httpStatus, OptionalInt errorCode, String message, Optional<String> cause, OptionalLong etcdIndex) {
 
-    static final EtcdError READ_ONLY =
-            new EtcdError(
-                    403,
-                    OptionalInt.of(ErrorCode.READ_ONLY),
-                    "the connection is read-only",
-                    Optional.empty(),
-                    OptionalLong.empty());
+    static final EtcdError READ_ONLY = new EtcdError(
+            403,
+            OptionalInt.of(ErrorCode.READ_ONLY),
+            "the connection is read-only",
+            Optional.empty(),
+            OptionalLong.empty());
 
     /** Whether it has this number. */
     public boolean is(int code) {
@@ -45,13 +40,6 @@ public record EtcdError(
         if (errorCode.isEmpty() || is(ErrorCode.READ_ONLY)) {
             return message;
         }
-        return errorCode.getAsInt()
-                + ": "
-                + message
-                + " ("
-                + cause.orElse("")
-                + ") ["
-                + etcdIndex.orElse(0)
-                + "]";
+        return errorCode.getAsInt() + ": " + message + " (" + cause.orElse("") + ") [" + etcdIndex.orElse(0) + "]";
     }
 }

@@ -5,10 +5,7 @@ package io.e3fx.launcher.client;
  * them is complete.
  */
 public abstract sealed class EtcdException extends Exception
-        permits RefusedException,
-                UnavailableException,
-                OutcomeUnknownException,
-                UnexpectedReplyException {
+        permits RefusedException, UnavailableException, OutcomeUnknownException, UnexpectedReplyException {
 
     private static final long serialVersionUID = 1L;
 

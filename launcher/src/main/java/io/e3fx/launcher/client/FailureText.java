@@ -25,12 +25,8 @@ public final class FailureText {
         return switch (failure) {
             case HttpConnectTimeoutException _ -> "no connection in time";
             case SSLHandshakeException e -> "no TLS: " + tlsProblem(text(e));
-            case ConnectException e ->
-                    Optional.ofNullable(e.getMessage()).orElse("connection refused");
-            default ->
-                    isCut(failure)
-                            ? "the connection was closed before the answer was complete"
-                            : text(failure);
+            case ConnectException e -> Optional.ofNullable(e.getMessage()).orElse("connection refused");
+            default -> isCut(failure) ? "the connection was closed before the answer was complete" : text(failure);
         };
     }
 
@@ -57,6 +53,7 @@ public final class FailureText {
     }
 
     private static String text(Throwable failure) {
-        return Optional.ofNullable(failure.getMessage()).orElse(failure.getClass().getSimpleName());
+        return Optional.ofNullable(failure.getMessage())
+                .orElse(failure.getClass().getSimpleName());
     }
 }

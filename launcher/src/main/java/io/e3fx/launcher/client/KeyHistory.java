@@ -18,6 +18,5 @@ public interface KeyHistory {
      * @throws RefusedException with {@link ErrorCode#UNAUTHORIZED} when the user may not read all keys, and the question is
      *     not for one key that is there: the end of a part of the history can not be told
      */
-    long past(String key, Watch.Scope scope, Consumer<? super Event> sink)
-            throws EtcdException, InterruptedException;
+    long past(String key, Watch.Scope scope, Consumer<? super Event> sink) throws EtcdException, InterruptedException;
 }

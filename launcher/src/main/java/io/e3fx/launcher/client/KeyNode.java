@@ -55,8 +55,7 @@ public record KeyNode(
 
     /** The remaining TTL, at least one second for a key that is about to expire; absent if it has none or is unknown. */
     public Optional<Duration> remainingTtl() {
-        return ttl.filter(Duration::isPositive)
-                .or(() -> expiration.map(_ -> Duration.ofSeconds(1)));
+        return ttl.filter(Duration::isPositive).or(() -> expiration.map(_ -> Duration.ofSeconds(1)));
     }
 
     /** What a write in the same cluster needs to give a key this node's lease or TTL. */

@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param keyCount how many keys have it
  * @param keys their paths in order, the first {@link #MOST_KEYS} of them
  */
-public record Lease(
-        long id, Duration granted, Instant expiration, int keyCount, List<String> keys) {
+public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<String> keys) {
 
     /** The most keys that are named. */
     public static final int MOST_KEYS = 1000;
@@ -31,9 +30,7 @@ public record Lease(
 
     /** The ID in this text; absent when it is none. */
     public static Optional<Long> id(String name) {
-        return name.matches("[0-9a-f]{16}")
-                ? Optional.of(Long.parseUnsignedLong(name, 16))
-                : Optional.empty();
+        return name.matches("[0-9a-f]{16}") ? Optional.of(Long.parseUnsignedLong(name, 16)) : Optional.empty();
     }
 
     /** The ID as etcdctl writes it. */

@@ -87,6 +87,5 @@ public interface Maintenance {
      * @throws IOException of {@code parts}
      * @throws UnexpectedReplyException with status 501 when the member has no such file
      */
-    void snapshot(Endpoint member, Parts parts)
-            throws EtcdException, IOException, InterruptedException;
+    void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException;
 }

@@ -23,12 +23,7 @@ public final class OutcomeUnknownException extends EtcdException {
     /** The member answered that it can not tell. */
     public OutcomeUnknownException(Endpoint endpoint, EtcdError error) {
         super(endpoint + ": " + error);
-        this.attempt =
-                new Attempt(
-                        endpoint,
-                        Attempt.Kind.FAULT,
-                        error.toString(),
-                        OptionalInt.of(error.httpStatus()));
+        this.attempt = new Attempt(endpoint, Attempt.Kind.FAULT, error.toString(), OptionalInt.of(error.httpStatus()));
         this.error = Optional.of(error);
     }
 

@@ -26,7 +26,6 @@ public record Reply<T>(
 
     /** The same headers around another value. */
     public <R> Reply<R> map(Function<? super T, ? extends R> change) {
-        return new Reply<>(
-                change.apply(value), etcdIndex, raftIndex, raftTerm, clusterId, endpoint);
+        return new Reply<>(change.apply(value), etcdIndex, raftIndex, raftTerm, clusterId, endpoint);
     }
 }

@@ -22,8 +22,7 @@ public record Watch(String key, Scope scope, OptionalLong waitIndex) {
 
     public Watch {
         if (waitIndex.isPresent() && waitIndex.getAsLong() < 0) {
-            throw new IllegalArgumentException(
-                    "waitIndex is not negative: " + waitIndex.getAsLong());
+            throw new IllegalArgumentException("waitIndex is not negative: " + waitIndex.getAsLong());
         }
     }
 

@@ -33,8 +33,7 @@ public sealed interface ClusterEvent {
      * @param chosenPort the port that the member uses instead
      * @param holder the program that has the wanted one, where the system tells
      */
-    record PortShifted(
-            String member, PortUse use, int wantedPort, int chosenPort, Optional<String> holder)
+    record PortShifted(String member, PortUse use, int wantedPort, int chosenPort, Optional<String> holder)
             implements ClusterEvent {}
 
     /**
@@ -44,8 +43,7 @@ public sealed interface ClusterEvent {
      * @param cluster the name of the cluster that it belongs to
      * @param clientPorts the ports that the new cluster, or the member that joins, uses instead
      */
-    record PortsOfOther(int wantedPort, String cluster, List<Integer> clientPorts)
-            implements ClusterEvent {
+    record PortsOfOther(int wantedPort, String cluster, List<Integer> clientPorts) implements ClusterEvent {
 
         public PortsOfOther {
             clientPorts = List.copyOf(clientPorts);
@@ -157,8 +155,7 @@ public sealed interface ClusterEvent {
      * @param exitCode its exit status; absent when another owner has started it
      * @param lastLogLines the end of what it wrote
      */
-    record Died(String member, OptionalInt exitCode, List<String> lastLogLines)
-            implements ClusterEvent {
+    record Died(String member, OptionalInt exitCode, List<String> lastLogLines) implements ClusterEvent {
         public Died {
             lastLogLines = List.copyOf(lastLogLines);
         }

@@ -101,13 +101,12 @@ final class ClusterFiles {
                 // This file is damaged or gone; the other one is probably whole.
             }
         }
-        throw new ClusterException(
-                "the cluster's file "
-                        + state
-                        + " is damaged: write the members' ports into it"
-                        + " again, or remove the folder "
-                        + state.getParent()
-                        + " with all its data");
+        throw new ClusterException("the cluster's file "
+                + state
+                + " is damaged: write the members' ports into it"
+                + " again, or remove the folder "
+                + state.getParent()
+                + " with all its data");
     }
 
     void save(ClusterRecord cluster) throws IOException {
@@ -174,8 +173,7 @@ final class ClusterFiles {
             if (lines.size() >= 2) {
                 List<Endpoint> endpoints = Endpoint.parseList(lines.get(1));
                 return new ClusterInUseException(
-                        Refusal.of(Refusal.Reason.IN_USE, lines.getFirst(), lines.get(1)),
-                        endpoints);
+                        Refusal.of(Refusal.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
             }
         } catch (IOException | IllegalArgumentException _) {
             // An owner that has just begun writes the file a moment later.

@@ -29,10 +29,7 @@ public record ClusterHome(Path root) {
 
     /** The home of the running process's user. */
     public static ClusterHome ofUser() {
-        return of(
-                System.getenv(),
-                System.getProperty("os.name"),
-                Path.of(System.getProperty("user.home")));
+        return of(System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
     }
 
     /**
@@ -54,15 +51,13 @@ public record ClusterHome(Path root) {
                     userHome.resolve("Library").resolve("Application Support").resolve("e3fx"));
         }
         if (os.contains("win")) {
-            Path appData =
-                    variable(environment, "APPDATA")
-                            .orElseGet(() -> userHome.resolve("AppData").resolve("Roaming"));
+            Path appData = variable(environment, "APPDATA")
+                    .orElseGet(() -> userHome.resolve("AppData").resolve("Roaming"));
             return new ClusterHome(appData.resolve("e3fx"));
         }
-        Path data =
-                variable(environment, "XDG_DATA_HOME")
-                        .filter(Path::isAbsolute)
-                        .orElseGet(() -> userHome.resolve(".local").resolve("share"));
+        Path data = variable(environment, "XDG_DATA_HOME")
+                .filter(Path::isAbsolute)
+                .orElseGet(() -> userHome.resolve(".local").resolve("share"));
         return new ClusterHome(data.resolve("e3fx"));
     }
 
@@ -73,11 +68,10 @@ public record ClusterHome(Path root) {
      */
     public Path folder(String name) {
         if (!isName(name)) {
-            throw new IllegalArgumentException(
-                    "'"
-                            + name
-                            + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens, 64 at"
-                            + " most");
+            throw new IllegalArgumentException("'"
+                    + name
+                    + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens, 64 at"
+                    + " most");
         }
         return root.resolve("clusters").resolve(name);
     }

@@ -29,13 +29,12 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
         return new ClusterLayout(
                 folder,
                 cluster.members().stream()
-                        .map(member ->
-                                new MemberLayout(
-                                        member.name(),
-                                        member.ports(),
-                                        member.origin(),
-                                        folder.resolve(member.name() + ".etcd"),
-                                        folder.resolve(member.name() + ".log")))
+                        .map(member -> new MemberLayout(
+                                member.name(),
+                                member.ports(),
+                                member.origin(),
+                                folder.resolve(member.name() + ".etcd"),
+                                folder.resolve(member.name() + ".log")))
                         .toList(),
                 cluster.settings());
     }
@@ -60,11 +59,10 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
     /** The value of this member's {@code --initial-cluster}: a founder names the founders, one that joins all members. */
     public String initialCluster(MemberLayout of) {
         return members.stream()
-                .filter(member ->
-                        switch (of.origin()) {
-                            case FOUNDER -> member.origin() == MemberLayout.Origin.FOUNDER;
-                            case JOINED -> true;
-                        })
+                .filter(member -> switch (of.origin()) {
+                    case FOUNDER -> member.origin() == MemberLayout.Origin.FOUNDER;
+                    case JOINED -> true;
+                })
                 .map(member -> member.name() + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
     }

@@ -55,8 +55,7 @@ record ClusterOpening(
      * @throws ClusterInUseException when it has an owner
      * @throws ClusterException when a port or the folder cannot be used
      */
-    static ClusterOpening of(Path folder, ClusterSpec wish)
-            throws ClusterException, InterruptedException {
+    static ClusterOpening of(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> settle(folder, files, lock, wish));
     }
 
@@ -66,17 +65,12 @@ record ClusterOpening(
      * @param starting the members that are to be started if they do not run: only their ports are chosen
      * @throws ClusterException as with {@link #of}; also when there is no such cluster
      */
-    static ClusterOpening takeOver(Path folder, Set<String> starting)
-            throws ClusterException, InterruptedException {
-        return locked(
-                folder,
-                (files, lock) -> {
-                    ClusterRecord remembered =
-                            files.record()
-                                    .orElseThrow(
-                                            () -> new ClusterException("there is no such cluster"));
-                    return again(files, lock, remembered, starting);
-                });
+    static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
+        return locked(folder, (files, lock) -> {
+            ClusterRecord remembered =
+                    files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+            return again(files, lock, remembered, starting);
+        });
     }
 
     /** The first work of the new owner. */
@@ -108,33 +102,26 @@ record ClusterOpening(
         closeQuietly(lock);
     }
 
-    private static ClusterOpening settle(
-            Path folder, ClusterFiles files, FileChannel lock, ClusterSpec wish)
+    private static ClusterOpening settle(Path folder, ClusterFiles files, FileChannel lock, ClusterSpec wish)
             throws IOException, ClusterException, InterruptedException {
         Optional<ClusterRecord> remembered = files.record();
-        if (remembered.isPresent()
-                && (hasData(folder, remembered.get()) || Files.exists(files.initialSnapshot()))) {
+        if (remembered.isPresent() && (hasData(folder, remembered.get()) || Files.exists(files.initialSnapshot()))) {
             refuseOther(remembered.get(), wish);
             ClusterRecord cluster =
-                    remembered
-                            .get()
-                            .with(remembered.get().settings().withHosts(wish.hostWhitelist()));
+                    remembered.get().with(remembered.get().settings().withHosts(wish.hostWhitelist()));
             if (!cluster.equals(remembered.get())) {
                 files.save(cluster);
             }
             return again(files, lock, cluster, cluster.ports().keySet());
         }
         ClusterRecord wanted = wish.founding(remembered);
-        ClusterSettings settings =
-                remembered
-                        .map(ClusterRecord::settings)
-                        .orElse(ClusterSettings.NONE)
-                        .withHosts(wish.hostWhitelist());
+        ClusterSettings settings = remembered
+                .map(ClusterRecord::settings)
+                .orElse(ClusterSettings.NONE)
+                .withHosts(wish.hostWhitelist());
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
-            PortPlan plan =
-                    PortPlan.founding(
-                            wanted.ports(), OtherClusterPorts.of(folder), PortProbe.ofLoopback());
+            PortPlan plan = PortPlan.founding(wanted.ports(), OtherClusterPorts.of(folder), PortProbe.ofLoopback());
             ClusterRecord cluster = wanted.withPorts(plan).with(settings.founding());
             Files.deleteIfExists(files.initialSnapshot());
             if (wish.from().isPresent()) {
@@ -164,12 +151,8 @@ record ClusterOpening(
             return new ClusterOpening(files, lock, remembered, List.of(), found);
         }
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
-            PortPlan plan =
-                    PortPlan.restarting(
-                            remembered,
-                            looked,
-                            OtherClusterPorts.of(files.folder()),
-                            PortProbe.ofLoopback());
+            PortPlan plan = PortPlan.restarting(
+                    remembered, looked, OtherClusterPorts.of(files.folder()), PortProbe.ofLoopback());
             ClusterRecord cluster = remembered.withPorts(plan);
             // From now on the ports are the cluster's, and other commands must find it there.
             files.save(cluster);
@@ -177,8 +160,7 @@ record ClusterOpening(
         }
     }
 
-    private static void refuseOther(ClusterRecord remembered, ClusterSpec wish)
-            throws ClusterException {
+    private static void refuseOther(ClusterRecord remembered, ClusterSpec wish) throws ClusterException {
         if (wish.from().isPresent()) {
             throw new ClusterException(
                     "this cluster exists: found another one from the file, or this one anew with --fresh, which deletes"
@@ -186,12 +168,11 @@ record ClusterOpening(
         }
         int members = remembered.members().size();
         if (wish.members().isPresent() && wish.members().getAsInt() != members) {
-            throw new ClusterException(
-                    "this cluster exists and has "
-                            + members
-                            + (members == 1 ? " member" : " members")
-                            + ": start it without a number of members, or found it anew with --fresh, which deletes its"
-                            + " data");
+            throw new ClusterException("this cluster exists and has "
+                    + members
+                    + (members == 1 ? " member" : " members")
+                    + ": start it without a number of members, or found it anew with --fresh, which deletes its"
+                    + " data");
         }
         if (!wish.isWhereWished(remembered)) {
             throw new ClusterException(
@@ -205,15 +186,12 @@ record ClusterOpening(
      *
      * @throws ClusterException with a line for the user
      */
-    static void refuseRunning(ClusterFiles files, String name)
-            throws ClusterException, InterruptedException {
-        List<ProcessHandle> running =
-                files.runs().runs().values().stream()
-                        .flatMap(run -> run.process().find().stream())
-                        .toList();
+    static void refuseRunning(ClusterFiles files, String name) throws ClusterException, InterruptedException {
+        List<ProcessHandle> running = files.runs().runs().values().stream()
+                .flatMap(run -> run.process().find().stream())
+                .toList();
         if (files.isMarkedToStay() && !running.isEmpty()) {
-            throw new ClusterException(
-                    "the cluster '" + name + "' runs: stop it with 'e3fx down " + name + "'");
+            throw new ClusterException("the cluster '" + name + "' runs: stop it with 'e3fx down " + name + "'");
         }
         awaitEnd(running);
     }
@@ -228,8 +206,7 @@ record ClusterOpening(
             case AccessDeniedException denied -> denied.getFile() + ": permission denied";
             case FileAlreadyExistsException there -> there.getFile() + " is not a folder";
             case NoSuchFileException missing -> missing.getFile() + ": no such file or folder";
-            case FileSystemException other when other.getReason() != null ->
-                    other.getFile() + ": " + other.getReason();
+            case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
             default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         };
     }
@@ -263,8 +240,7 @@ record ClusterOpening(
     }
 
     /** Waits for the ports of members whose owner was killed a moment ago, and which still hold them. */
-    private static void awaitPorts(ClusterRecord cluster, Set<String> members)
-            throws InterruptedException {
+    private static void awaitPorts(ClusterRecord cluster, Set<String> members) throws InterruptedException {
         PortProbe probe = PortProbe.ofLoopback();
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
         while (PortPlan.isAnyBusy(cluster.ports(), members, probe) && System.nanoTime() < end) {
@@ -282,8 +258,7 @@ record ClusterOpening(
      *
      * @throws ClusterInUseException when there is an owner
      */
-    static FileChannel lock(ClusterFiles files)
-            throws IOException, ClusterException, InterruptedException {
+    static FileChannel lock(ClusterFiles files) throws IOException, ClusterException, InterruptedException {
         // First, without opening the file: a process that closes it anywhere loses its lock.
         if (OwnerLink.isOwned(files)) {
             throw files.inUse();
@@ -296,8 +271,7 @@ record ClusterOpening(
     }
 
     private static FileChannel lockFile(ClusterFiles files) throws IOException, ClusterException {
-        FileChannel channel =
-                FileChannel.open(files.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(files.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock lock = channel.tryLock();
             if (lock != null) {

@@ -32,12 +32,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
      * @param origin how it became a member
      * @param unfinished the change of this member that was begun and is not done
      */
-    record Entry(
-            String name,
-            MemberPorts ports,
-            int ownClientPort,
-            Origin origin,
-            Optional<Unfinished> unfinished) {
+    record Entry(String name, MemberPorts ports, int ownClientPort, Origin origin, Optional<Unfinished> unfinished) {
 
         Entry {
             // Files are called after the member.
@@ -68,12 +63,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
 
         /** A new member of the same name and ports, which has to join. */
         Entry joining() {
-            return new Entry(
-                    name,
-                    ports,
-                    ownClientPort,
-                    Origin.JOINED,
-                    Optional.of(new Unfinished.Joining()));
+            return new Entry(name, ports, ownClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
 
         /** Whether its own client port was busy when it was started. */
@@ -115,13 +105,11 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         }
         Set<Object> seen = new HashSet<>();
         for (Entry member : members) {
-            boolean isNew =
-                    seen.add(member.name().toLowerCase(Locale.ROOT))
-                            && seen.add(member.ports().clientPort())
-                            && seen.add(member.ports().peerPort());
+            boolean isNew = seen.add(member.name().toLowerCase(Locale.ROOT))
+                    && seen.add(member.ports().clientPort())
+                    && seen.add(member.ports().peerPort());
             if (!isNew) {
-                throw new IllegalArgumentException(
-                        "a name or port of " + member.name() + " is taken already");
+                throw new IllegalArgumentException("a name or port of " + member.name() + " is taken already");
             }
         }
     }
@@ -158,10 +146,9 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     /** The same ports, with the client ports that the members take whenever those are free. */
     SequencedMap<String, MemberPorts> ownPorts() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
-        members.forEach(member ->
-                ports.put(
-                        member.name(),
-                        new MemberPorts(member.ownClientPort(), member.ports().peerPort())));
+        members.forEach(member -> ports.put(
+                member.name(),
+                new MemberPorts(member.ownClientPort(), member.ports().peerPort())));
         return ports;
     }
 
@@ -169,8 +156,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     ClusterRecord withPorts(PortPlan plan) {
         return new ClusterRecord(
                 members.stream()
-                        .map(m ->
-                                m.on(chosen(plan.ports(), m.name()), plan.busyClientPort(m.name())))
+                        .map(m -> m.on(chosen(plan.ports(), m.name()), plan.busyClientPort(m.name())))
                         .toList(),
                 basePort,
                 settings);
@@ -208,25 +194,21 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         return members.stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        new NoSuchElementException(
-                                "no member "
-                                        + name
-                                        + ": there are "
-                                        + String.join(", ", ports().keySet())));
+                .orElseThrow(() -> new NoSuchElementException(
+                        "no member " + name + ": there are " + String.join(", ", ports().keySet())));
     }
 
     /** The member with an unfinished change, if there is one. */
     Optional<Entry> unfinished() {
-        return members.stream().filter(member -> member.unfinished().isPresent()).findFirst();
+        return members.stream()
+                .filter(member -> member.unfinished().isPresent())
+                .findFirst();
     }
 
     /** This cluster without a member; the last one must stay. */
     ClusterRecord without(String name) {
         return new ClusterRecord(
-                members.stream().filter(member -> !member.name().equals(name)).toList(),
-                basePort,
-                settings);
+                members.stream().filter(member -> !member.name().equals(name)).toList(), basePort, settings);
     }
 
     /** The first name of the row etcd1, etcd2, … that is free. */

@@ -27,9 +27,7 @@ final class ClusterRecordCodec {
             json.writeNumberProperty("format", FORMAT);
             cluster.basePort().ifPresent(port -> json.writeNumberProperty("basePort", port));
             cluster.settings().token().ifPresent(token -> json.writeStringProperty("token", token));
-            cluster.settings()
-                    .hostWhitelist()
-                    .ifPresent(hosts -> json.writeStringProperty("hostWhitelist", hosts));
+            cluster.settings().hostWhitelist().ifPresent(hosts -> json.writeStringProperty("hostWhitelist", hosts));
             json.writeArrayPropertyStart("members");
             for (ClusterRecord.Entry member : cluster.members()) {
                 json.writeStartObject();

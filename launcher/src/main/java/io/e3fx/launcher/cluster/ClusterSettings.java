@@ -24,8 +24,7 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
     ClusterSettings founding() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
-        return new ClusterSettings(
-                Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist);
+        return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist);
     }
 
     /** The same with this whitelist, if there is one. */

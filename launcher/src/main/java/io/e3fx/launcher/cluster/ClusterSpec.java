@@ -21,10 +21,7 @@ import java.util.stream.IntStream;
  * @param from the snapshot that a new cluster begins with; without it the cluster begins empty
  */
 public record ClusterSpec(
-        OptionalInt members,
-        OptionalInt basePort,
-        Optional<String> hostWhitelist,
-        Optional<SavedCluster> from) {
+        OptionalInt members, OptionalInt basePort, Optional<String> hostWhitelist, Optional<SavedCluster> from) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int USUAL_SIZE = 3;
@@ -33,8 +30,7 @@ public record ClusterSpec(
     private static final int MIN_PORT = 1024;
 
     /** The ports of etcd's examples, and more in the same steps; no port above the sixth is left for the seventh member. */
-    private static final List<Integer> USUAL_CLIENT_PORTS =
-            List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
+    private static final List<Integer> USUAL_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
 
     /** No wish: an existing cluster as it is, or three members on the ports of every etcd example. */
     public static final ClusterSpec ANY = new ClusterSpec(OptionalInt.empty(), OptionalInt.empty());
@@ -46,15 +42,13 @@ public record ClusterSpec(
      */
     public ClusterSpec {
         if (members.isPresent() && !SIZES.contains(members.getAsInt())) {
-            throw new IllegalArgumentException(
-                    "a cluster has 1, 3, 5 or 7 members, not " + members.getAsInt());
+            throw new IllegalArgumentException("a cluster has 1, 3, 5 or 7 members, not " + members.getAsInt());
         }
         if (basePort.isPresent()) {
             // An existing cluster may be smaller than a new one.
             int room = mostBasePort(members.orElse(1));
             if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > room) {
-                throw new IllegalArgumentException(
-                        noRoom(members.orElse(USUAL_SIZE), basePort.getAsInt()));
+                throw new IllegalArgumentException(noRoom(members.orElse(USUAL_SIZE), basePort.getAsInt()));
             }
         }
     }
@@ -93,17 +87,15 @@ public record ClusterSpec(
     ClusterRecord founding(Optional<ClusterRecord> remembered) throws ClusterException {
         int before = remembered.map(cluster -> cluster.members().size()).orElse(USUAL_SIZE);
         int size = members.orElse(before);
-        OptionalInt base =
-                basePort.isPresent()
-                        ? basePort
-                        : remembered.map(ClusterRecord::basePort).orElse(OptionalInt.empty());
+        OptionalInt base = basePort.isPresent()
+                ? basePort
+                : remembered.map(ClusterRecord::basePort).orElse(OptionalInt.empty());
         if (remembered.isPresent() && size == before && isWhereWished(remembered.get())) {
             return ClusterRecord.founding(remembered.get().ownPorts(), base);
         }
-        List<String> names =
-                remembered.isPresent() && size == before
-                        ? List.copyOf(remembered.get().ports().sequencedKeySet())
-                        : usualNames(size);
+        List<String> names = remembered.isPresent() && size == before
+                ? List.copyOf(remembered.get().ports().sequencedKeySet())
+                : usualNames(size);
         return ClusterRecord.founding(wantedPorts(names, base), base);
     }
 
@@ -123,8 +115,8 @@ public record ClusterSpec(
         return ports.values().stream().map(MemberPorts::peerPort).toList();
     }
 
-    private static SequencedMap<String, MemberPorts> wantedPorts(
-            List<String> names, OptionalInt base) throws ClusterException {
+    private static SequencedMap<String, MemberPorts> wantedPorts(List<String> names, OptionalInt base)
+            throws ClusterException {
         if (base.isEmpty()) {
             return usualPorts(names);
         }
@@ -135,8 +127,7 @@ public record ClusterSpec(
         return row(names, first);
     }
 
-    private static SequencedMap<String, MemberPorts> row(
-            SequencedCollection<String> names, int first) {
+    private static SequencedMap<String, MemberPorts> row(SequencedCollection<String> names, int first) {
         SequencedMap<String, MemberPorts> row = new LinkedHashMap<>();
         int clientPort = first;
         for (String name : names) {
@@ -174,18 +165,15 @@ public record ClusterSpec(
         MemberPorts last = others.lastEntry().getValue();
         int clientPort = last.clientPort() + STEP;
         int peerPort = last.peerPort() + STEP;
-        return Math.max(clientPort, peerPort) <= MAX_PORT
-                ? new MemberPorts(clientPort, peerPort)
-                : usualPorts(0);
+        return Math.max(clientPort, peerPort) <= MAX_PORT ? new MemberPorts(clientPort, peerPort) : usualPorts(0);
     }
 
     private static boolean areUsual(SequencedMap<String, MemberPorts> members) {
         List<String> names = usualNames(USUAL_CLIENT_PORTS.size());
         return members.entrySet().stream()
-                .allMatch(member ->
-                        names.contains(member.getKey())
-                                && usualPorts(names.indexOf(member.getKey())).peerPort()
-                                        == member.getValue().peerPort());
+                .allMatch(member -> names.contains(member.getKey())
+                        && usualPorts(names.indexOf(member.getKey())).peerPort()
+                                == member.getValue().peerPort());
     }
 
     private static MemberPorts usualPorts(int place) {

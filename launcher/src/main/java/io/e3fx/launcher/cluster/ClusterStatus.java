@@ -12,8 +12,7 @@ import java.util.OptionalLong;
  * @param ownerPid the process that owns it, where that is known
  * @param members in the order in which they came
  */
-public record ClusterStatus(
-        ClusterLayout layout, Keeping keeping, OptionalLong ownerPid, List<Sighted> members) {
+public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong ownerPid, List<Sighted> members) {
 
     /** What keeps the members of a cluster running. */
     public enum Keeping {
@@ -44,13 +43,16 @@ public record ClusterStatus(
 
     /** How many members run. */
     public Quorum quorum() {
-        long awake =
-                members.stream().filter(seen -> seen.state() instanceof MemberState.Up).count();
+        long awake = members.stream()
+                .filter(seen -> seen.state() instanceof MemberState.Up)
+                .count();
         return new Quorum(members.size(), (int) awake);
     }
 
     /** One member; absent when none has this name. */
     public Optional<Sighted> member(String name) {
-        return members.stream().filter(seen -> seen.member().name().equals(name)).findFirst();
+        return members.stream()
+                .filter(seen -> seen.member().name().equals(name))
+                .findFirst();
     }
 }

@@ -41,8 +41,7 @@ final class ClustersLock implements AutoCloseable {
      * @param clusters the folder of the clusters, which is made if need be
      * @throws ClusterException when others hold it for too long
      */
-    static ClustersLock take(Path clusters)
-            throws IOException, ClusterException, InterruptedException {
+    static ClustersLock take(Path clusters) throws IOException, ClusterException, InterruptedException {
         return take(clusters, DEADLINE);
     }
 
@@ -71,10 +70,7 @@ final class ClustersLock implements AutoCloseable {
             throws IOException, ClusterException, InterruptedException {
         Files.createDirectories(clusters);
         FileChannel channel =
-                FileChannel.open(
-                        clusters.resolve(FILE),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+                FileChannel.open(clusters.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean isTaken = false;
         try {
             while (channel.tryLock() == null) {
@@ -93,10 +89,9 @@ final class ClustersLock implements AutoCloseable {
     }
 
     private static ClusterException tooLong(Path clusters) {
-        return new ClusterException(
-                "another process is founding or deleting a cluster in "
-                        + clusters
-                        + " and does not come to an end: try again");
+        return new ClusterException("another process is founding or deleting a cluster in "
+                + clusters
+                + " and does not come to an end: try again");
     }
 
     @Override

@@ -11,8 +11,7 @@ final class DetachedProcess {
      * Programs that run the rest of their arguments in the same process, in a session of its own, or at least without a
      * hang-up.
      */
-    private static final List<Path> PROGRAMS =
-            List.of(Path.of("/usr/bin/setsid"), Path.of("/usr/bin/nohup"));
+    private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin/setsid"), Path.of("/usr/bin/nohup"));
 
     private DetachedProcess() {}
 

@@ -27,10 +27,7 @@ final class DiskSpaceWait {
 
     /** What Linux, macOS and Windows say of a full disk. */
     private static final Set<String> DISK_FULL =
-            Set.of(
-                    "No space left on device",
-                    "Disk quota exceeded",
-                    "There is not enough space on the disk");
+            Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
 
     /** 128 and the number of SIGKILL: a person wanted the end. */
     private static final OptionalInt KILLED = OptionalInt.of(137);
@@ -54,7 +51,8 @@ final class DiskSpaceWait {
      */
     synchronized boolean note(ClusterEvent event, long usableBytes, long nowNanos) {
         switch (event) {
-            case ClusterEvent.Died died when isOfFullDisk(died, usableBytes) -> {
+            case ClusterEvent.Died died
+            when isOfFullDisk(died, usableBytes) -> {
                 Try last = tries.get(died.member());
                 Duration pause = last == null ? FIRST_PAUSE : last.pause();
                 tries.put(died.member(), new Try(true, nowNanos + pause.toNanos(), longer(pause)));

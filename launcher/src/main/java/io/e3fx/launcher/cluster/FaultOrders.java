@@ -17,8 +17,7 @@ final class FaultOrders {
         cluster.happened(new ClusterEvent.Isolated(member, lasting));
     }
 
-    void slow(String member, Duration by, Duration lasting)
-            throws ClusterException, InterruptedException {
+    void slow(String member, Duration by, Duration lasting) throws ClusterException, InterruptedException {
         admin(member).slow(by, lasting);
         cluster.happened(new ClusterEvent.Slowed(member, by, lasting));
     }

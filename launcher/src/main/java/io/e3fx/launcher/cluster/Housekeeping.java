@@ -33,10 +33,9 @@ final class Housekeeping implements AutoCloseable {
         if (event instanceof ClusterEvent.WaitingForSpace) {
             return;
         }
-        if (waiting.note(event, usableBytes(), System.nanoTime())
-                && event instanceof ClusterEvent.Died died) {
-            cluster.happened(
-                    new ClusterEvent.WaitingForSpace(died.member(), cluster.layout().folder()));
+        if (waiting.note(event, usableBytes(), System.nanoTime()) && event instanceof ClusterEvent.Died died) {
+            cluster.happened(new ClusterEvent.WaitingForSpace(
+                    died.member(), cluster.layout().folder()));
         }
     }
 

@@ -28,8 +28,7 @@ public final class KnownCluster {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private static final String NOTHING_RAN =
-            "no member ran any more; it is stopped for good, and the data stays";
+    private static final String NOTHING_RAN = "no member ran any more; it is stopped for good, and the data stays";
 
     /** How much of a cluster goes. */
     public enum Extent {
@@ -68,20 +67,14 @@ public final class KnownCluster {
      * @throws ClusterException when it does not exist, or its file is damaged
      */
     public ClusterStatus look() throws ClusterException {
-        ClusterRecord record =
-                files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+        ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
         ClusterStatus.Keeping keeping = keeping();
         ProcessTable runs = files.runs();
         List<ClusterStatus.Sighted> members = new ArrayList<>();
         for (MemberLayout member : layout.members()) {
-            members.add(
-                    new ClusterStatus.Sighted(
-                            member,
-                            MemberState.of(
-                                    runs.run(member.name()),
-                                    keeping,
-                                    new NodeLog(member.logFile()))));
+            members.add(new ClusterStatus.Sighted(
+                    member, MemberState.of(runs.run(member.name()), keeping, new NodeLog(member.logFile()))));
         }
         return new ClusterStatus(layout, keeping, ownerPid(keeping), members);
     }
@@ -92,8 +85,7 @@ public final class KnownCluster {
      * @return the result, as a sentence for the user
      * @throws ClusterException when it was not possible, also because the cluster does not run
      */
-    public String give(Order order, NodeRuntime runtime)
-            throws ClusterException, InterruptedException {
+    public String give(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
         Optional<OwnerLink> owner = OwnerLink.find(files);
         Optional<String> answer = owner.isPresent() ? owner.get().give(order) : Optional.empty();
         if (answer.isPresent()) {
@@ -112,26 +104,24 @@ public final class KnownCluster {
     }
 
     /** Becomes the owner for as long as the order takes. Where nothing runs only a start is possible. */
-    private String takeOver(Order order, NodeRuntime runtime)
-            throws ClusterException, InterruptedException {
-        Set<String> starting =
-                switch (order) {
-                    case Order.Start(var members) -> Set.copyOf(members);
-                    case Order.Down() -> Set.of();
-                    case Order.Stop _,
-                            Order.Kill _,
-                            Order.Pause _,
-                            Order.Resume _,
-                            Order.Isolate _,
-                            Order.Slow _,
-                            Order.Heal _,
-                            Order.Add _,
-                            Order.Remove _,
-                            Order.Wipe _ -> {
-                        requireRunning();
-                        yield Set.of();
-                    }
-                };
+    private String takeOver(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
+        Set<String> starting = switch (order) {
+            case Order.Start(var members) -> Set.copyOf(members);
+            case Order.Down() -> Set.of();
+            case Order.Stop _,
+                    Order.Kill _,
+                    Order.Pause _,
+                    Order.Resume _,
+                    Order.Isolate _,
+                    Order.Slow _,
+                    Order.Heal _,
+                    Order.Add _,
+                    Order.Remove _,
+                    Order.Wipe _ -> {
+                requireRunning();
+                yield Set.of();
+            }
+        };
         boolean isDown = order instanceof Order.Down;
         boolean isDead = !look().isRunning();
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
@@ -193,8 +183,7 @@ public final class KnownCluster {
      * @param limits how long it may take to answer
      * @return absent when the member does not answer
      */
-    public static Optional<MemberFaults> faults(MemberLayout member, ClientLimits limits)
-            throws InterruptedException {
+    public static Optional<MemberFaults> faults(MemberLayout member, ClientLimits limits) throws InterruptedException {
         try {
             return Optional.of(new MemberAdmin(member, limits).faults());
         } catch (ClusterException _) {
@@ -227,11 +216,10 @@ public final class KnownCluster {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        Set<Path> kept =
-                switch (extent) {
-                    case DATA -> isReadable() ? files.founding() : Set.of();
-                    case EVERYTHING -> Set.of();
-                };
+        Set<Path> kept = switch (extent) {
+            case DATA -> isReadable() ? files.founding() : Set.of();
+            case EVERYTHING -> Set.of();
+        };
         try (FileChannel own = ClusterOpening.lock(files)) {
             ClusterOpening.refuseRunning(files, name());
             for (Path child : children()) {
@@ -251,8 +239,7 @@ public final class KnownCluster {
      * Deletes the folder, the lock's own file last, while no process can become the owner: a later one founds a cluster of
      * its own.
      */
-    private void deleteFolder(FileChannel own)
-            throws IOException, ClusterException, InterruptedException {
+    private void deleteFolder(FileChannel own) throws IOException, ClusterException, InterruptedException {
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             own.close();
             Files.deleteIfExists(files.lock());

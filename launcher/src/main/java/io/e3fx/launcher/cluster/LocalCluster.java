@@ -52,8 +52,7 @@ public final class LocalCluster implements AutoCloseable {
     private ClusterRecord record;
     private volatile ClusterLayout layout;
 
-    private LocalCluster(
-            Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
+    private LocalCluster(Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
         this.runtime = runtime;
@@ -66,9 +65,7 @@ public final class LocalCluster implements AutoCloseable {
         this.ownerPort = new OwnerPort(opening.files(), handler::carryOut);
         this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
         this.table = new ProcessTableFile(opening.files());
-        this.leaderWatch =
-                new LeaderWatch(
-                        client, () -> layout, name -> happened(new ClusterEvent.LeaderKnown(name)));
+        this.leaderWatch = new LeaderWatch(client, () -> layout, name -> happened(new ClusterEvent.LeaderKnown(name)));
         this.housekeeping = new Housekeeping(this);
         for (MemberLayout member : layout.members()) {
             members.put(member.name(), process(member));
@@ -95,8 +92,7 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @param wish the settings of a new cluster; an existing one must have them
      */
-    public static LocalCluster open(
-            Path folder, ClusterSpec wish, NodeRuntime runtime, ClusterListener listener)
+    public static LocalCluster open(Path folder, ClusterSpec wish, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
         return open(folder, ClusterOpening.of(folder, wish), runtime, listener);
     }
@@ -107,8 +103,7 @@ public final class LocalCluster implements AutoCloseable {
         return open(folder, ClusterOpening.takeOver(folder, starting), runtime, _ -> {});
     }
 
-    private static LocalCluster open(
-            Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
+    private static LocalCluster open(Path folder, ClusterOpening opening, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
         try {
             LocalCluster cluster = new LocalCluster(folder, opening, runtime, listener);
@@ -199,8 +194,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Waits for members that were started, within these times. */
-    void awaitStart(List<NodeProcess> started, Duration patience, Duration deadline)
-            throws InterruptedException {
+    void awaitStart(List<NodeProcess> started, Duration patience, Duration deadline) throws InterruptedException {
         new StartWait(started, this::quorum, this::happened).await(patience, deadline);
     }
 
@@ -215,7 +209,8 @@ public final class LocalCluster implements AutoCloseable {
     /** How many members run now. */
     public Quorum quorum() {
         List<NodeProcess> now = all();
-        return new Quorum(now.size(), (int) now.stream().filter(NodeProcess::isAwake).count());
+        return new Quorum(
+                now.size(), (int) now.stream().filter(NodeProcess::isAwake).count());
     }
 
     /**
@@ -437,8 +432,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private NodeProcess process(MemberLayout member) {
-        return new NodeProcess(
-                member, NodeCommand.of(runtime, layout, member), client, this::happened);
+        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, this::happened);
     }
 
     NodeProcess member(String name) {

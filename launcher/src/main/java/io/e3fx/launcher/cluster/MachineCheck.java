@@ -67,9 +67,7 @@ public final class MachineCheck {
         return version >= WANTED_JAVA
                 ? MachineFinding.ok("java", what)
                 : MachineFinding.fail(
-                        "java",
-                        what,
-                        "Install a JDK " + WANTED_JAVA + " or newer (https://adoptium.net).");
+                        "java", what, "Install a JDK " + WANTED_JAVA + " or newer (https://adoptium.net).");
     }
 
     private static MachineFinding node() {
@@ -77,8 +75,7 @@ public final class MachineCheck {
             return MachineFinding.ok(
                     "node", "the member's program is in " + NodeRuntime.find().nodeLib());
         } catch (ClusterException e) {
-            return MachineFinding.fail(
-                    "node", String.valueOf(e.getMessage()), "Build or install e3fx again.");
+            return MachineFinding.fail("node", String.valueOf(e.getMessage()), "Build or install e3fx again.");
         }
     }
 
@@ -104,11 +101,8 @@ public final class MachineCheck {
     }
 
     static MachineFinding disk(Duration median) {
-        String what =
-                String.format(
-                        java.util.Locale.ROOT,
-                        "a small write is on the disk after %.1f ms",
-                        median.toNanos() / 1e6);
+        String what = String.format(
+                java.util.Locale.ROOT, "a small write is on the disk after %.1f ms", median.toNanos() / 1e6);
         if (median.compareTo(TOO_SLOW) >= 0) {
             return MachineFinding.fail(
                     "disk",
@@ -130,21 +124,17 @@ public final class MachineCheck {
             return space(store.getUsableSpace());
         } catch (IOException e) {
             return MachineFinding.warn(
-                    "space",
-                    "the free space is not known: " + ClusterOpening.reason(e),
-                    "Look that there is 1 GiB.");
+                    "space", "the free space is not known: " + ClusterOpening.reason(e), "Look that there is 1 GiB.");
         }
     }
 
     static MachineFinding space(long bytes) {
         String what = bytes / MIB + " MiB are free";
         if (bytes < FEW_BYTES) {
-            return MachineFinding.fail(
-                    "space", what, "Make room: a member ends when the disk is full.");
+            return MachineFinding.fail("space", what, "Make room: a member ends when the disk is full.");
         }
         return bytes < ENOUGH_BYTES
-                ? MachineFinding.warn(
-                        "space", what, "Make room for logs and snapshots: 1 GiB is enough.")
+                ? MachineFinding.warn("space", what, "Make room for logs and snapshots: 1 GiB is enough.")
                 : MachineFinding.ok("space", what);
     }
 
@@ -153,10 +143,9 @@ public final class MachineCheck {
             return MachineFinding.ok("open files", "this system sets no limit");
         }
         try {
-            Process shell =
-                    new ProcessBuilder("sh", "-c", "ulimit -n")
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process shell = new ProcessBuilder("sh", "-c", "ulimit -n")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             try (BufferedReader lines = shell.inputReader()) {
                 return openFiles(Optional.ofNullable(lines.readLine()).orElse(""));
             }
@@ -192,9 +181,7 @@ public final class MachineCheck {
         if (!cluster.exists()) {
             OtherClusterPorts otherPorts = otherPorts();
             List<MachineFinding> findings = new ArrayList<>();
-            ClusterSpec.usualPorts()
-                    .forEach((member, wanted) ->
-                            findings.addAll(wished(member, wanted, otherPorts)));
+            ClusterSpec.usualPorts().forEach((member, wanted) -> findings.addAll(wished(member, wanted, otherPorts)));
             return findings;
         }
         try {
@@ -204,11 +191,8 @@ public final class MachineCheck {
             }
             return findings;
         } catch (ClusterException e) {
-            return List.of(
-                    MachineFinding.fail(
-                            "ports",
-                            String.valueOf(e.getMessage()),
-                            "Or begin anew: e3fx reset " + cluster.name()));
+            return List.of(MachineFinding.fail(
+                    "ports", String.valueOf(e.getMessage()), "Or begin anew: e3fx reset " + cluster.name()));
         }
     }
 
@@ -222,23 +206,17 @@ public final class MachineCheck {
     }
 
     /** The ports of a cluster that does not exist yet, which passes over ports that are busy or another cluster's. */
-    private List<MachineFinding> wished(
-            String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
+    private List<MachineFinding> wished(String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(wanted.clientPort(), wanted.peerPort())) {
             String check = "port " + port;
-            Optional<String> taken =
-                    otherPorts
-                            .owner(port)
-                            .map(name -> "belongs to cluster " + name)
-                            .or(() ->
-                                    ports.isFree(port)
-                                            ? Optional.empty()
-                                            : Optional.of("held by " + holder(port)));
+            Optional<String> taken = otherPorts
+                    .owner(port)
+                    .map(name -> "belongs to cluster " + name)
+                    .or(() -> ports.isFree(port) ? Optional.empty() : Optional.of("held by " + holder(port)));
             String remedy = "Nothing needs to be done: " + member + " takes another one.";
-            findings.add(
-                    taken.map(what -> MachineFinding.warn(check, what, remedy))
-                            .orElseGet(() -> MachineFinding.ok(check, "free for " + member)));
+            findings.add(taken.map(what -> MachineFinding.warn(check, what, remedy))
+                    .orElseGet(() -> MachineFinding.ok(check, "free for " + member)));
         }
         return findings;
     }
@@ -252,12 +230,11 @@ public final class MachineCheck {
                     MachineFinding.ok("port " + its.clientPort(), what),
                     MachineFinding.ok("port " + its.peerPort(), what));
         }
-        Map<Integer, String> remedies =
-                Map.of(
-                        its.clientPort(),
-                        "Nothing needs to be done: " + member + " takes another one for clients.",
-                        its.peerPort(),
-                        "Stop that program: a member cannot change its peer port.");
+        Map<Integer, String> remedies = Map.of(
+                its.clientPort(),
+                "Nothing needs to be done: " + member + " takes another one for clients.",
+                its.peerPort(),
+                "Stop that program: a member cannot change its peer port.");
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(its.clientPort(), its.peerPort())) {
             String check = "port " + port;
@@ -266,12 +243,8 @@ public final class MachineCheck {
                 findings.add(MachineFinding.ok(check, "free for " + member));
             } else {
                 MachineFinding.Verdict verdict =
-                        port == its.clientPort()
-                                ? MachineFinding.Verdict.WARN
-                                : MachineFinding.Verdict.FAIL;
-                findings.add(
-                        new MachineFinding(
-                                check, verdict, what, Optional.ofNullable(remedies.get(port))));
+                        port == its.clientPort() ? MachineFinding.Verdict.WARN : MachineFinding.Verdict.FAIL;
+                findings.add(new MachineFinding(check, verdict, what, Optional.ofNullable(remedies.get(port))));
             }
         }
         return findings;

@@ -31,8 +31,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     /** The administration of a member that is asked for a snapshot. */
     static MemberAdmin patient(MemberLayout member) {
         ClientLimits limits = ClientLimits.defaults();
-        return new MemberAdmin(
-                member, limits.withTimeouts(limits.connectTimeout(), SNAPSHOT_DEADLINE));
+        return new MemberAdmin(member, limits.withTimeouts(limits.connectTimeout(), SNAPSHOT_DEADLINE));
     }
 
     /** A request to the member. */
@@ -43,13 +42,10 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Makes the member leader, and returns when it leads. */
     void lead() throws ClusterException, InterruptedException {
-        var _ =
-                ask(
-                        "cannot lead",
-                        admin -> {
-                            admin.lead();
-                            return true;
-                        });
+        var _ = ask("cannot lead", admin -> {
+            admin.lead();
+            return true;
+        });
     }
 
     /** A snapshot with all that the cluster has committed. */
@@ -80,27 +76,21 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     /** Delays the member's messages, instead of an earlier delay. */
     void slow(Duration by, Duration lasting) throws ClusterException, InterruptedException {
         Effect delay = new Effect.Delay(by);
-        var _ =
-                ask(
-                        "cannot be slowed down",
-                        admin -> {
-                            List<MemberFault> before = admin.faults().faults();
-                            if (before.stream().anyMatch(fault -> isOtherDelay(fault, delay))) {
-                                replace(admin, before);
-                            }
-                            return admin.begin(delay, lasting);
-                        });
+        var _ = ask("cannot be slowed down", admin -> {
+            List<MemberFault> before = admin.faults().faults();
+            if (before.stream().anyMatch(fault -> isOtherDelay(fault, delay))) {
+                replace(admin, before);
+            }
+            return admin.begin(delay, lasting);
+        });
     }
 
     /** Ends all faults on purpose. */
     void heal() throws ClusterException, InterruptedException {
-        var _ =
-                ask(
-                        "cannot be healed",
-                        admin -> {
-                            MemberFaults left = admin.heal();
-                            return left.isNone() ? left : admin.shiftClock(Duration.ZERO);
-                        });
+        var _ = ask("cannot be healed", admin -> {
+            MemberFaults left = admin.heal();
+            return left.isNone() ? left : admin.shiftClock(Duration.ZERO);
+        });
     }
 
     private static boolean isOtherDelay(MemberFault fault, Effect delay) {
@@ -123,8 +113,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
         }
     }
 
-    private <T> T ask(String problem, Request<T> request)
-            throws ClusterException, InterruptedException {
+    private <T> T ask(String problem, Request<T> request) throws ClusterException, InterruptedException {
         try (AdminClient admin = new AdminClient(member.endpoint(), token(), limits)) {
             return request.send(admin);
         } catch (IOException e) {

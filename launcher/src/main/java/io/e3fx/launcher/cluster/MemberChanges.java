@@ -46,12 +46,11 @@ final class MemberChanges {
      * it first.
      */
     boolean mayRun(MemberLayout member) {
-        boolean isJoining =
-                cluster.record()
-                        .entry(member.name())
-                        .unfinished()
-                        .filter(Unfinished.Joining.class::isInstance)
-                        .isPresent();
+        boolean isJoining = cluster.record()
+                .entry(member.name())
+                .unfinished()
+                .filter(Unfinished.Joining.class::isInstance)
+                .isPresent();
         return !isJoining || Files.exists(member.dataDirectory());
     }
 
@@ -62,20 +61,18 @@ final class MemberChanges {
                 try {
                     finish(entry.name());
                 } catch (ClusterException e) {
-                    cluster.happened(
-                            new ClusterEvent.ChangeUnfinished(entry.name(), problem(entry, e)));
+                    cluster.happened(new ClusterEvent.ChangeUnfinished(entry.name(), problem(entry, e)));
                 }
             }
         }
     }
 
     private static String problem(Entry entry, ClusterException e) {
-        String remedies =
-                switch (entry.unfinished().orElseThrow()) {
-                    case Unfinished.Joining _, Unfinished.Wiping _ ->
-                            "try 'start " + entry.name() + "', or give it up with 'remove ";
-                    case Unfinished.Leaving _ -> "try 'remove ";
-                };
+        String remedies = switch (entry.unfinished().orElseThrow()) {
+            case Unfinished.Joining _, Unfinished.Wiping _ ->
+                "try 'start " + entry.name() + "', or give it up with 'remove ";
+            case Unfinished.Leaving _ -> "try 'remove ";
+        };
         return e.getMessage() + ": " + remedies + entry.name() + "'";
     }
 
@@ -131,15 +128,10 @@ final class MemberChanges {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
             PortPlan plan =
-                    PortPlan.joining(
-                            cluster.record(),
-                            name,
-                            OtherClusterPorts.of(folder),
-                            PortProbe.ofLoopback());
+                    PortPlan.joining(cluster.record(), name, OtherClusterPorts.of(folder), PortProbe.ofLoopback());
             plan.shifts().forEach(cluster::happened);
             MemberPorts ports = plan.ports().firstEntry().getValue();
-            cluster.put(
-                    new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
+            cluster.put(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
             cluster.happened(new ClusterEvent.PortsChosen(name, ports));
         } catch (IOException e) {
             throw new ClusterException("cannot use " + ClusterOpening.reason(e), e);
@@ -191,13 +183,11 @@ final class MemberChanges {
 
     @FunctionalInterface
     private interface Rest {
-        void carryOut()
-                throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
+        void carryOut() throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
     }
 
     /** Carries out the rest, and restores the entry from before when the cluster refuses the change. */
-    private void undoIfRefused(Entry before, Rest rest)
-            throws ClusterException, InterruptedException {
+    private void undoIfRefused(Entry before, Rest rest) throws ClusterException, InterruptedException {
         try {
             rest.carryOut();
         } catch (MemberList.NotAcceptedException e) {
@@ -207,8 +197,7 @@ final class MemberChanges {
     }
 
     /** Adds the member to the cluster unless it is there, starts it, and waits until it serves. */
-    private void join(String name)
-            throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
+    private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
         if (others(name).enlist(member.peerUrl())) {
             cluster.happened(new ClusterEvent.Added(name, member.endpoint()));
@@ -250,13 +239,7 @@ final class MemberChanges {
         } catch (MemberList.NotAcceptedException e) {
             // The member is out already, so there is no way back.
             throw new ClusterException(
-                    e.sentence()
-                            + ": try 'start "
-                            + name
-                            + "', or give it up with 'remove "
-                            + name
-                            + "'",
-                    e);
+                    e.sentence() + ": try 'start " + name + "', or give it up with 'remove " + name + "'", e);
         }
     }
 
@@ -296,14 +279,11 @@ final class MemberChanges {
         return others(entry.name()).id(peerUrl);
     }
 
-    private static String newName(ClusterRecord record, Optional<String> wanted)
-            throws ClusterException {
+    private static String newName(ClusterRecord record, Optional<String> wanted) throws ClusterException {
         String name = wanted.orElseGet(record::nextName);
         if (!ClusterHome.isName(name)) {
             throw new ClusterException(
-                    "'"
-                            + name
-                            + "' is no name for a member: use letters, digits, dots, underscores and hyphens");
+                    "'" + name + "' is no name for a member: use letters, digits, dots, underscores and hyphens");
         }
         // Not all file systems tell capital letters from small ones.
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
@@ -322,17 +302,14 @@ final class MemberChanges {
     }
 
     /** Refuses a second member that joins: each must know exactly who the members are. */
-    private static void refuseBesideOther(ClusterRecord record, String name)
-            throws ClusterException {
-        Optional<Entry> other = record.unfinished().filter(entry -> !entry.name().equals(name));
+    private static void refuseBesideOther(ClusterRecord record, String name) throws ClusterException {
+        Optional<Entry> other =
+                record.unfinished().filter(entry -> !entry.name().equals(name));
         if (other.isPresent()) {
             boolean isLeaving = other.get().unfinished().get() instanceof Unfinished.Leaving;
-            throw new ClusterException(
-                    Refusal.of(
-                            isLeaving
-                                    ? Refusal.Reason.REMOVAL_UNFINISHED
-                                    : Refusal.Reason.JOIN_UNFINISHED,
-                            other.get().name()));
+            throw new ClusterException(Refusal.of(
+                    isLeaving ? Refusal.Reason.REMOVAL_UNFINISHED : Refusal.Reason.JOIN_UNFINISHED,
+                    other.get().name()));
         }
     }
 
@@ -341,13 +318,12 @@ final class MemberChanges {
         List<MemberLayout> all = othersOf(name);
         List<MemberLayout> serving = serving(name);
         if (serving.size() < all.size()) {
-            throw new ClusterException(
-                    Refusal.of(
-                            Refusal.Reason.OTHERS_SILENT,
-                            all.stream()
-                                    .filter(member -> !serving.contains(member))
-                                    .map(MemberLayout::name)
-                                    .collect(Collectors.joining(", "))));
+            throw new ClusterException(Refusal.of(
+                    Refusal.Reason.OTHERS_SILENT,
+                    all.stream()
+                            .filter(member -> !serving.contains(member))
+                            .map(MemberLayout::name)
+                            .collect(Collectors.joining(", "))));
         }
     }
 

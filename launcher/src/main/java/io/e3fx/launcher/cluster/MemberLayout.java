@@ -13,8 +13,7 @@ import java.nio.file.Path;
  * @param dataDirectory its data
  * @param logFile its log
  */
-public record MemberLayout(
-        String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
+public record MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
 
     /** How a member came into its cluster, which decides the flags of its first start. */
     public enum Origin {

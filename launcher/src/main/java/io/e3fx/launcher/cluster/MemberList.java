@@ -50,8 +50,7 @@ record MemberList(List<MemberLayout> serving) {
     }
 
     /** The members that are in touch with a leader. Waits while an election may be under way. */
-    static List<MemberLayout> serving(List<MemberLayout> members, V2Client client)
-            throws InterruptedException {
+    static List<MemberLayout> serving(List<MemberLayout> members, V2Client client) throws InterruptedException {
         long end = System.nanoTime() + ELECTION.toNanos();
         while (true) {
             List<MemberLayout> serving = new ArrayList<>();
@@ -147,8 +146,7 @@ record MemberList(List<MemberLayout> serving) {
         return "the cluster refuses the change: " + e.getMessage();
     }
 
-    private static void pause(long end, Exception last)
-            throws NotAcceptedException, InterruptedException {
+    private static void pause(long end, Exception last) throws NotAcceptedException, InterruptedException {
         if (System.nanoTime() > end) {
             throw new NotAcceptedException(
                     "the cluster did not accept the change within "

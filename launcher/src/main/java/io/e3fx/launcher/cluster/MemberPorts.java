@@ -15,8 +15,7 @@ public record MemberPorts(int clientPort, int peerPort) {
 
     public MemberPorts {
         if (clientPort < 1 || clientPort > MAX_PORT || peerPort < 1 || peerPort > MAX_PORT) {
-            throw new IllegalArgumentException(
-                    "a port is 1 to 65535: " + clientPort + ", " + peerPort);
+            throw new IllegalArgumentException("a port is 1 to 65535: " + clientPort + ", " + peerPort);
         }
         if (clientPort == peerPort) {
             throw new IllegalArgumentException("client and peer port are the same: " + clientPort);

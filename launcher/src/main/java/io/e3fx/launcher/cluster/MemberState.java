@@ -52,8 +52,7 @@ public sealed interface MemberState {
      *
      * @param log the member's log
      */
-    static MemberState of(
-            Optional<ProcessTable.Run> run, ClusterStatus.Keeping keeping, NodeLog log) {
+    static MemberState of(Optional<ProcessTable.Run> run, ClusterStatus.Keeping keeping, NodeLog log) {
         if (run.isEmpty()) {
             return new Stopped();
         }
@@ -74,10 +73,7 @@ public sealed interface MemberState {
         // Nobody saw the end: the process ended with its owner, unless it was to live on.
         return switch (keeping) {
             case OWNED, DETACHED ->
-                    new Died(
-                            OptionalInt.empty(),
-                            new NodeStatus.Failed(OptionalInt.empty(), log.lastLines())
-                                    .lastWords());
+                new Died(OptionalInt.empty(), new NodeStatus.Failed(OptionalInt.empty(), log.lastLines()).lastWords());
             case NONE -> new Stopped();
         };
     }

@@ -54,8 +54,7 @@ public final class NodeCache {
      * The cache holds classes only. With profiles (JEP 515) the JVM compiles all that the training ran often as soon as a
      * member starts, which takes more of the processor than the start itself.
      */
-    private static final List<String> NO_PROFILES =
-            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining");
+    private static final List<String> NO_PROFILES = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining");
 
     private final NodeRuntime runtime;
     private final ClusterLayout layout;
@@ -79,12 +78,11 @@ public final class NodeCache {
         files.add(javaHome.resolve("lib").resolve("modules"));
         for (Path file : files) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            String line =
-                    "%n%s %d %d"
-                            .formatted(
-                                    file.getFileName(),
-                                    attributes.size(),
-                                    attributes.lastModifiedTime().to(TimeUnit.SECONDS));
+            String line = "%n%s %d %d"
+                    .formatted(
+                            file.getFileName(),
+                            attributes.size(),
+                            attributes.lastModifiedTime().to(TimeUnit.SECONDS));
             digest.update(line.getBytes(UTF_8));
         }
         String fingerprint = HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
@@ -93,7 +91,9 @@ public final class NodeCache {
 
     private static List<Path> jars(Path nodeLib) throws IOException {
         try (Stream<Path> files = Files.list(nodeLib)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -114,14 +114,12 @@ public final class NodeCache {
      * @return the runtime with the cache
      * @throws ClusterException when it could not be made; members start without one, only slower
      */
-    public static NodeRuntime make(NodeRuntime runtime, Path scratch)
-            throws ClusterException, InterruptedException {
+    public static NodeRuntime make(NodeRuntime runtime, Path scratch) throws ClusterException, InterruptedException {
         NodeRuntime without = runtime.withoutCache();
-        PortPlan plan =
-                PortPlan.founding(
-                        ClusterSpec.of(MEMBERS, BASE_PORT).founding(Optional.empty()).ports(),
-                        OtherClusterPorts.NONE,
-                        PortProbe.ofLoopback());
+        PortPlan plan = PortPlan.founding(
+                ClusterSpec.of(MEMBERS, BASE_PORT).founding(Optional.empty()).ports(),
+                OtherClusterPorts.NONE,
+                PortProbe.ofLoopback());
         ClusterLayout layout = ClusterLayout.of(scratch, ClusterRecord.founding(plan.ports()));
         NodeCache training = new NodeCache(without, layout);
         try {
@@ -146,10 +144,9 @@ public final class NodeCache {
             int java = command.indexOf(runtime.java().toString());
             command.add(java + 1, "-XX:AOTCacheOutput=" + notes);
             command.addAll(java + 1, NO_PROFILES);
-            Process process =
-                    builder.redirectErrorStream(true)
-                            .redirectOutput(member.logFile().toFile())
-                            .start();
+            Process process = builder.redirectErrorStream(true)
+                    .redirectOutput(member.logFile().toFile())
+                    .start();
             trainees.add(new Trainee(member, process, notes));
         }
     }
@@ -170,16 +167,14 @@ public final class NodeCache {
     /** The member with the lowest ID: it stands for election first, and all others wait for that when they start. */
     private Trainee first() throws EtcdException, ClusterException, InterruptedException {
         try (V2Client client = new V2Client(List.of(trainees.getFirst().member.endpoint()))) {
-            String first =
-                    client.members().value().stream()
-                            .min((one, other) -> Long.compareUnsigned(id(one), id(other)))
-                            .map(Member::name)
-                            .orElse("");
+            String first = client.members().value().stream()
+                    .min((one, other) -> Long.compareUnsigned(id(one), id(other)))
+                    .map(Member::name)
+                    .orElse("");
             return trainees.stream()
                     .filter(trainee -> trainee.member.name().equals(first))
                     .findAny()
-                    .orElseThrow(() ->
-                            new ClusterException("the nodes' cache was not made: no members"));
+                    .orElseThrow(() -> new ClusterException("the nodes' cache was not made: no members"));
         }
     }
 
@@ -211,13 +206,11 @@ public final class NodeCache {
         long end = System.nanoTime() + READY_DEADLINE.toNanos();
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             while (!isHealthy(client)) {
-                if (System.nanoTime() > end
-                        || !trainees.stream().allMatch(trainee -> trainee.process.isAlive())) {
-                    throw new ClusterException(
-                            "the nodes' cache was not made: "
-                                    + member.name()
-                                    + " did not serve, see "
-                                    + member.logFile());
+                if (System.nanoTime() > end || !trainees.stream().allMatch(trainee -> trainee.process.isAlive())) {
+                    throw new ClusterException("the nodes' cache was not made: "
+                            + member.name()
+                            + " did not serve, see "
+                            + member.logFile());
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
             }

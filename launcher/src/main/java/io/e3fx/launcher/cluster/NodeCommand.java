@@ -28,12 +28,7 @@ public record NodeCommand(List<String> arguments, Path stay) {
 
     /** Variables that any Java program obeys, the one of a packaged program, and the socket of systemd. */
     private static final Set<String> FOR_OTHERS =
-            Set.of(
-                    "JAVA_TOOL_OPTIONS",
-                    "_JAVA_OPTIONS",
-                    "JDK_JAVA_OPTIONS",
-                    "_JPACKAGE_LAUNCHER",
-                    "NOTIFY_SOCKET");
+            Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
     private static final Pattern PLAIN_IN_SH = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
     private static final Pattern PLAIN_IN_CMD = Pattern.compile("[A-Za-z0-9_+=:./\\\\-]+");
@@ -53,25 +48,22 @@ public record NodeCommand(List<String> arguments, Path stay) {
     public static NodeCommand of(NodeRuntime runtime, ClusterLayout cluster, MemberLayout member) {
         String client = member.endpoint().toString();
         String peer = member.peerUrl().toString();
-        List<String> flags =
-                new ArrayList<>(
-                        List.of(
-                                "--name", member.name(),
-                                "--data-dir", member.dataDirectory().toString(),
-                                "--listen-peer-urls", peer,
-                                "--listen-client-urls", client,
-                                "--initial-advertise-peer-urls", peer,
-                                "--advertise-client-urls", client,
-                                "--initial-cluster", cluster.initialCluster(member),
-                                "--initial-cluster-state", state(member),
-                                "--heartbeat-interval", HEARTBEAT_MILLIS,
-                                "--election-timeout", ELECTION_MILLIS,
-                                "--auto-compaction-mode", "revision",
-                                "--auto-compaction-retention", KEPT_REVISIONS));
+        List<String> flags = new ArrayList<>(List.of(
+                "--name", member.name(),
+                "--data-dir", member.dataDirectory().toString(),
+                "--listen-peer-urls", peer,
+                "--listen-client-urls", client,
+                "--initial-advertise-peer-urls", peer,
+                "--advertise-client-urls", client,
+                "--initial-cluster", cluster.initialCluster(member),
+                "--initial-cluster-state", state(member),
+                "--heartbeat-interval", HEARTBEAT_MILLIS,
+                "--election-timeout", ELECTION_MILLIS,
+                "--auto-compaction-mode", "revision",
+                "--auto-compaction-retention", KEPT_REVISIONS));
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
-        if (member.origin() == MemberLayout.Origin.FOUNDER
-                && Files.exists(files.initialSnapshot())) {
+        if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
         return new NodeCommand(runtime.command(flags), files.stay());
@@ -101,9 +93,7 @@ public record NodeCommand(List<String> arguments, Path stay) {
      */
     ProcessBuilder process() {
         ProcessBuilder builder = new ProcessBuilder(owned());
-        builder.environment()
-                .keySet()
-                .removeIf(name -> name.startsWith("ETCD_") || FOR_OTHERS.contains(name));
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || FOR_OTHERS.contains(name));
         return builder;
     }
 
@@ -125,8 +115,6 @@ public record NodeCommand(List<String> arguments, Path stay) {
     }
 
     private static String quoteForSh(String argument) {
-        return PLAIN_IN_SH.matcher(argument).matches()
-                ? argument
-                : "'" + argument.replace("'", "'\\''") + "'";
+        return PLAIN_IN_SH.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

@@ -47,16 +47,11 @@ final class NodeProcess {
      */
     private record Held(ProcessHandle handle, Optional<Process> child) {
         OptionalInt exitCode() {
-            return child.map(ended -> OptionalInt.of(ended.exitValue()))
-                    .orElseGet(OptionalInt::empty);
+            return child.map(ended -> OptionalInt.of(ended.exitValue())).orElseGet(OptionalInt::empty);
         }
     }
 
-    NodeProcess(
-            MemberLayout member,
-            NodeCommand command,
-            V2Client client,
-            Consumer<ClusterEvent> events) {
+    NodeProcess(MemberLayout member, NodeCommand command, V2Client client, Consumer<ClusterEvent> events) {
         this.member = member;
         this.command = command;
         this.log = new NodeLog(member.logFile());
@@ -92,11 +87,7 @@ final class NodeProcess {
         return switch (status()) {
             case NodeStatus.Running _, NodeStatus.Paused _ -> Optional.empty();
             case NodeStatus.Starting _ ->
-                    Optional.of(
-                            member.name()
-                                    + " runs and does not serve yet (log: "
-                                    + member.logFile()
-                                    + ")");
+                Optional.of(member.name() + " runs and does not serve yet (log: " + member.logFile() + ")");
             case NodeStatus.Stopped _ -> Optional.of(member.name() + " was stopped");
             case NodeStatus.Failed failed -> Optional.of(failed.explain(member));
         };
@@ -110,8 +101,7 @@ final class NodeProcess {
      */
     synchronized void start() throws ClusterException {
         if (retired) {
-            throw new ClusterException(
-                    "cannot start " + member.name() + ": its cluster was closed; open it again");
+            throw new ClusterException("cannot start " + member.name() + ": its cluster was closed; open it again");
         }
         if (process.isPresent()) {
             return;
@@ -125,16 +115,13 @@ final class NodeProcess {
         Process started;
         try {
             File output = log.beginRun().toFile();
-            started =
-                    command.process()
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
-                            .start();
+            started = command.process()
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
+                    .start();
         } catch (IOException e) {
-            fail(
-                    new NodeStatus.Failed(
-                            OptionalInt.of(NodeStatus.Failed.NOT_STARTED),
-                            List.of(ClusterOpening.reason(e))));
+            fail(new NodeStatus.Failed(
+                    OptionalInt.of(NodeStatus.Failed.NOT_STARTED), List.of(ClusterOpening.reason(e))));
             return;
         }
         asked = false;
@@ -263,11 +250,7 @@ final class NodeProcess {
 
     private Held running() throws ClusterException {
         return process.orElseThrow(() ->
-                new ClusterException(
-                        member.name()
-                                + " does not run: start it with 'start "
-                                + member.name()
-                                + "'"));
+                new ClusterException(member.name() + " does not run: start it with 'start " + member.name() + "'"));
     }
 
     /** Whether there is a process, paused or not. */
@@ -288,8 +271,7 @@ final class NodeProcess {
     synchronized void requireAwake() throws ClusterException {
         long pid = running().handle().pid();
         if (status instanceof NodeStatus.Paused || Signals.isPaused(pid)) {
-            throw new ClusterException(
-                    member.name() + " is paused: let it go on with 'resume " + member.name() + "'");
+            throw new ClusterException(member.name() + " is paused: let it go on with 'resume " + member.name() + "'");
         }
     }
 
@@ -313,8 +295,7 @@ final class NodeProcess {
         }
     }
 
-    private static boolean isOver(ProcessHandle ending, Duration deadline)
-            throws InterruptedException {
+    private static boolean isOver(ProcessHandle ending, Duration deadline) throws InterruptedException {
         try {
             ending.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return true;
@@ -330,15 +311,14 @@ final class NodeProcess {
         become(new NodeStatus.Starting(held.handle().pid()));
         startFollowing(held, false);
         // The child's own future, because the handle's may be done before the exit status is known.
-        CompletableFuture<?> end =
-                held.child().isPresent() ? held.child().get().onExit() : held.handle().onExit();
+        CompletableFuture<?> end = held.child().isPresent()
+                ? held.child().get().onExit()
+                : held.handle().onExit();
         var _ = end.thenRun(() -> ended(held));
     }
 
     private void startFollowing(Held held, boolean listens) {
-        Thread.ofVirtual()
-                .name("health-" + member.name())
-                .start(() -> follow(held.handle(), listens));
+        Thread.ofVirtual().name("health-" + member.name()).start(() -> follow(held.handle(), listens));
     }
 
     /**
@@ -422,8 +402,7 @@ final class NodeProcess {
 
     private void fail(NodeStatus.Failed failed) {
         become(failed);
-        events.accept(
-                new ClusterEvent.Died(member.name(), failed.exitCode(), failed.lastLogLines()));
+        events.accept(new ClusterEvent.Died(member.name(), failed.exitCode(), failed.lastLogLines()));
     }
 
     private synchronized void become(NodeStatus next) {

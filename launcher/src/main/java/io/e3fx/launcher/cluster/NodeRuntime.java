@@ -24,31 +24,29 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     private static final String JARS = "node-*.jar";
 
     /** The heap bounds the keyspace of a member on somebody's desktop; three of them and an app fit into 2 GB. */
-    private static final List<String> JVM_FLAGS =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-Xmx384m",
-                    // Room for young objects: Java would take 128 MB, and keep them.
-                    "-Xmn32m",
-                    // Compile a method after 512 calls, not after 128: what runs only while three
-                    // members start on a few processors is not worth it.
-                    "-XX:Tier0InvokeNotifyFreqLog=9",
-                    // The quick compiler's code takes no notes for the optimising one: they halve
-                    // its speed for the first 100,000 writes, and a desktop seldom sees more.
-                    "-XX:-C1UpdateMethodData",
-                    // Another version of Java may not know these two.
-                    "-XX:+IgnoreUnrecognizedVMOptions",
-                    // Unread responses are softly referenced. By default the JVM also clears them
-                    // with memory to spare, when an idle member has not collected for minutes.
-                    "-XX:SoftRefLRUPolicyMSPerMB=100000",
-                    // A member that is down is better than one that lives on in part.
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow");
+    private static final List<String> JVM_FLAGS = List.of(
+            "-XX:+UseSerialGC",
+            "-Xmx384m",
+            // Room for young objects: Java would take 128 MB, and keep them.
+            "-Xmn32m",
+            // Compile a method after 512 calls, not after 128: what runs only while three
+            // members start on a few processors is not worth it.
+            "-XX:Tier0InvokeNotifyFreqLog=9",
+            // The quick compiler's code takes no notes for the optimising one: they halve
+            // its speed for the first 100,000 writes, and a desktop seldom sees more.
+            "-XX:-C1UpdateMethodData",
+            // Another version of Java may not know these two.
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            // Unread responses are softly referenced. By default the JVM also clears them
+            // with memory to spare, when an idle member has not collected for minutes.
+            "-XX:SoftRefLRUPolicyMSPerMB=100000",
+            // A member that is down is better than one that lives on in part.
+            "-XX:+ExitOnOutOfMemoryError",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
 
     /** The cache holds no profiles (see {@link NodeCache}), so no thread needs to look through it for them. */
-    private static final List<String> NO_REPLAY =
-            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
+    private static final List<String> NO_REPLAY = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
 
     /**
      * The runtime of this process, and the node's jars where the system property {@code e3fx.node.lib} says, else in
@@ -57,21 +55,14 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
      * @throws ClusterException when there are no such jars
      */
     public static NodeRuntime find() throws ClusterException {
-        Path lib =
-                Optional.ofNullable(System.getProperty("e3fx.node.lib"))
-                        .map(Path::of)
-                        .or(NodeRuntime::besideLauncher)
-                        .orElseThrow(() ->
-                                new ClusterException(
-                                        "the node's jars were not found: set -De3fx.node.lib=FOLDER"));
+        Path lib = Optional.ofNullable(System.getProperty("e3fx.node.lib"))
+                .map(Path::of)
+                .or(NodeRuntime::besideLauncher)
+                .orElseThrow(() -> new ClusterException("the node's jars were not found: set -De3fx.node.lib=FOLDER"));
         Path absolute = lib.toAbsolutePath().normalize();
-        Path jar =
-                nodeJar(absolute)
-                        .orElseThrow(() ->
-                                new ClusterException(
-                                        "the node's jars are not in "
-                                                + absolute
-                                                + ": build or install e3fx again"));
+        Path jar = nodeJar(absolute)
+                .orElseThrow(() -> new ClusterException(
+                        "the node's jars are not in " + absolute + ": build or install e3fx again"));
         Path javaHome = Path.of(System.getProperty("java.home"));
         return new NodeRuntime(javaHome, jar, cache(absolute, javaHome));
     }
@@ -129,8 +120,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         }
         try {
             Path jar = Path.of(source.getLocation().toURI());
-            return Optional.ofNullable(jar.getParent())
-                    .map(folder -> folder.resolveSibling("node"));
+            return Optional.ofNullable(jar.getParent()).map(folder -> folder.resolveSibling("node"));
         } catch (URISyntaxException e) {
             return Optional.empty();
         }

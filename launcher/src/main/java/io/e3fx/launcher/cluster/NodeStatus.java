@@ -39,8 +39,7 @@ public sealed interface NodeStatus {
      * @param lastLogLines the end of what it wrote
      * @param obstacle what kept it from being started, if that is known
      */
-    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle)
-            implements NodeStatus {
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle) implements NodeStatus {
         /** The exit status of a process that could not be started, as shells have it. */
         static final int NOT_STARTED = 127;
 
@@ -59,15 +58,13 @@ public sealed interface NodeStatus {
         }
 
         static Failed notStarted(Refusal obstacle) {
-            return new Failed(
-                    OptionalInt.of(NOT_STARTED),
-                    List.of(obstacle.sentence()),
-                    Optional.of(obstacle));
+            return new Failed(OptionalInt.of(NOT_STARTED), List.of(obstacle.sentence()), Optional.of(obstacle));
         }
 
         /** The failure of the member of this name and its last words, as a sentence. */
         public String sentence(String member) {
-            return member + " " + end(exitCode) + lastWords().map(line -> ": " + line).orElse("");
+            return member + " " + end(exitCode)
+                    + lastWords().map(line -> ": " + line).orElse("");
         }
 
         /** The line that says why it ended; absent when it was killed and had no time to say anything. */

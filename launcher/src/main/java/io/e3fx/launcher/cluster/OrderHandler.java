@@ -65,11 +65,7 @@ final class OrderHandler {
             }
             case Order.Slow(var member, var by, var lasting) -> {
                 faults.slow(member, by, lasting);
-                yield member
-                        + " is slowed by "
-                        + TimeSpan.format(by)
-                        + " for "
-                        + TimeSpan.format(lasting);
+                yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(lasting);
             }
             case Order.Heal(var member) -> {
                 if (member.isPresent()) {

@@ -16,11 +16,11 @@ final class OrderText {
             case Order.Kill(var member) -> "kill " + member;
             case Order.Pause(var member) -> "pause " + member;
             case Order.Resume(var member) -> "resume " + member;
-            case Order.Isolate(var member, var lasting) ->
-                    "isolate " + member + " " + TimeSpan.format(lasting);
+            case Order.Isolate(var member, var lasting) -> "isolate " + member + " " + TimeSpan.format(lasting);
             case Order.Slow(var member, var by, var lasting) ->
-                    "slow " + member + " " + TimeSpan.format(by) + " " + TimeSpan.format(lasting);
-            case Order.Heal(var member) -> "heal" + member.map(name -> " " + name).orElse("");
+                "slow " + member + " " + TimeSpan.format(by) + " " + TimeSpan.format(lasting);
+            case Order.Heal(var member) ->
+                "heal" + member.map(name -> " " + name).orElse("");
             case Order.Add(var name) -> "add" + name.map(word -> " " + word).orElse("");
             case Order.Remove(var member) -> "remove " + member;
             case Order.Wipe(var member) -> "wipe " + member;
@@ -47,8 +47,7 @@ final class OrderText {
             }
             case "slow" -> {
                 require(rest.size() == 3, line);
-                yield new Order.Slow(
-                        rest.get(0), TimeSpan.parse(rest.get(1)), TimeSpan.parse(rest.get(2)));
+                yield new Order.Slow(rest.get(0), TimeSpan.parse(rest.get(1)), TimeSpan.parse(rest.get(2)));
             }
             case "heal" -> new Order.Heal(atMostOne(line, rest));
             case "add" -> new Order.Add(atMostOne(line, rest));

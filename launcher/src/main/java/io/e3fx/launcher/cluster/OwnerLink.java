@@ -57,7 +57,8 @@ record OwnerLink(int port, String secret) {
             return answer.startsWith(OwnerPort.OK.trim());
         } catch (SocketTimeoutException _) {
             // The owner is paused; or it was killed, and another program listens there in silence.
-            return files.ownerPid().stream().anyMatch(pid -> ProcessHandle.of(pid).isPresent());
+            return files.ownerPid().stream()
+                    .anyMatch(pid -> ProcessHandle.of(pid).isPresent());
         } catch (IOException _) {
             return false;
         }
@@ -89,8 +90,7 @@ record OwnerLink(int port, String secret) {
 
     private void connect(Socket socket, Duration answerDeadline) throws IOException {
         socket.connect(
-                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port),
-                (int) CONNECT_DEADLINE.toMillis());
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
         socket.setSoTimeout((int) answerDeadline.toMillis());
     }
 

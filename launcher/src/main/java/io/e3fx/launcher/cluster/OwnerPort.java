@@ -108,8 +108,7 @@ final class OwnerPort implements AutoCloseable {
         try (connection) {
             connection.setSoTimeout((int) REQUEST_DEADLINE.toMillis());
             String line = line(connection);
-            String answer =
-                    isOurs(line) ? answer(line.substring(secret.length() + 1)) : ERROR + "no";
+            String answer = isOurs(line) ? answer(line.substring(secret.length() + 1)) : ERROR + "no";
             String answerLine = answer.replace('\n', ' ') + "\n";
             connection.getOutputStream().write(answerLine.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
@@ -121,8 +120,7 @@ final class OwnerPort implements AutoCloseable {
 
     private static String line(Socket connection) throws IOException {
         BufferedReader in =
-                new BufferedReader(
-                        new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) {
             if (line.length() == MOST_LINE_CHARACTERS) {

@@ -29,13 +29,11 @@ final class PauseGuard implements AutoCloseable {
      */
     static PauseGuard over(long pid, Path stay) throws IOException {
         List<String> command = new ArrayList<>(DetachedProcess.awayFrom());
-        command.addAll(
-                List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), stay.toString()));
-        return new PauseGuard(
-                new ProcessBuilder(command)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start());
+        command.addAll(List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), stay.toString()));
+        return new PauseGuard(new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start());
     }
 
     /** Ends the watch: the process goes on, or has ended in another way. */

@@ -17,13 +17,9 @@ final class PeerPort {
         }
         // Earlier versions, or a person by hand, may have founded two clusters on one port.
         Optional<String> cluster = neighbour(member, port);
-        return Optional.of(
-                cluster.map(name -> Refusal.of(Refusal.Reason.PEER_PORT_OF_OTHER, port, name))
-                        .orElseGet(() ->
-                                Refusal.of(
-                                        Refusal.Reason.PEER_PORT,
-                                        port,
-                                        probe.holder(port).orElse("another program"))));
+        return Optional.of(cluster.map(name -> Refusal.of(Refusal.Reason.PEER_PORT_OF_OTHER, port, name))
+                .orElseGet(() -> Refusal.of(
+                        Refusal.Reason.PEER_PORT, port, probe.holder(port).orElse("another program"))));
     }
 
     private static Optional<String> neighbour(MemberLayout member, int port) {

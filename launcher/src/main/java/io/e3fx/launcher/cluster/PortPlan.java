@@ -47,15 +47,14 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     }
 
     /** Plans a new cluster: the wanted ports, or the next ones that are free and no other cluster's. */
-    static PortPlan founding(
-            SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
+    static PortPlan founding(SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         Planner planner = new Planner(probe, otherPorts, wanted);
         for (Map.Entry<String, MemberPorts> member : wanted.entrySet()) {
-            int clientPort =
-                    planner.choose(member.getKey(), PortUse.CLIENT, member.getValue().clientPort());
-            int peerPort =
-                    planner.choose(member.getKey(), PortUse.PEER, member.getValue().peerPort());
+            int clientPort = planner.choose(
+                    member.getKey(), PortUse.CLIENT, member.getValue().clientPort());
+            int peerPort = planner.choose(
+                    member.getKey(), PortUse.PEER, member.getValue().peerPort());
             planner.ports.put(member.getKey(), new MemberPorts(clientPort, peerPort));
         }
         return planner.plan(planner.ports);
@@ -68,10 +67,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
      * @param starting the members that are to be started; the ports of the others are not looked at
      */
     static PortPlan restarting(
-            ClusterRecord cluster,
-            Collection<String> starting,
-            OtherClusterPorts otherPorts,
-            PortProbe probe)
+            ClusterRecord cluster, Collection<String> starting, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         SequencedMap<String, MemberPorts> remembered = cluster.ports();
         Planner planner = new Planner(probe, otherPorts, cluster);
@@ -82,10 +78,9 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
                 continue; // The member cannot start, see PeerPort.
             }
             int own = cluster.entry(member).ownClientPort();
-            int clientPort =
-                    own != had.clientPort() && planner.isFreeForAll(own)
-                            ? own
-                            : planner.keep(member, PortUse.CLIENT, had.clientPort());
+            int clientPort = own != had.clientPort() && planner.isFreeForAll(own)
+                    ? own
+                    : planner.keep(member, PortUse.CLIENT, had.clientPort());
             ports.put(member, new MemberPorts(clientPort, had.peerPort()));
         }
         return planner.plan(ports);
@@ -100,8 +95,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
      *
      * @param cluster that it joins
      */
-    static PortPlan joining(
-            ClusterRecord cluster, String name, OtherClusterPorts otherPorts, PortProbe probe)
+    static PortPlan joining(ClusterRecord cluster, String name, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         MemberPorts wanted = ClusterSpec.wantedBeside(cluster.ports(), name);
         Planner planner = new Planner(probe, otherPorts, cluster);
@@ -122,8 +116,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     }
 
     /** Whether a port of these members is busy. */
-    static boolean isAnyBusy(
-            Map<String, MemberPorts> ports, Collection<String> members, PortProbe probe) {
+    static boolean isAnyBusy(Map<String, MemberPorts> ports, Collection<String> members, PortProbe probe) {
         return members.stream()
                 .map(member -> ports(ports, member))
                 .anyMatch(p -> !probe.isFree(p.clientPort()) || !probe.isFree(p.peerPort()));
@@ -144,11 +137,10 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         Planner(PortProbe probe, OtherClusterPorts otherPorts, Map<String, MemberPorts> wanted) {
             this.probe = probe;
             this.otherPorts = otherPorts;
-            wanted.values()
-                    .forEach(p -> {
-                        taken.add(p.clientPort());
-                        taken.add(p.peerPort());
-                    });
+            wanted.values().forEach(p -> {
+                taken.add(p.clientPort());
+                taken.add(p.peerPort());
+            });
         }
 
         /** The same for an existing cluster; the own ports of its members are no substitutes, either. */
@@ -174,14 +166,10 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         /** The plan, with one event for all ports that belong to other clusters. */
         PortPlan plan(SequencedMap<String, MemberPorts> chosen) {
             List<ClusterEvent> told = new ArrayList<>(shifts);
-            others.ifPresent(port ->
-                    told.addFirst(
-                            new PortsOfOther(
-                                    port,
-                                    otherPorts.owner(port).orElseThrow(),
-                                    chosen.values().stream()
-                                            .map(MemberPorts::clientPort)
-                                            .toList())));
+            others.ifPresent(port -> told.addFirst(new PortsOfOther(
+                    port,
+                    otherPorts.owner(port).orElseThrow(),
+                    chosen.values().stream().map(MemberPorts::clientPort).toList())));
             return new PortPlan(chosen, told);
         }
 
@@ -198,19 +186,16 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
                     return candidate;
                 }
             }
-            boolean isCrowded =
-                    IntStream.of(candidates).anyMatch(port -> otherPorts.owner(port).isPresent());
-            throw new ClusterException(
-                    "no free port for "
-                            + member
-                            + " from "
-                            + IntStream.of(candidates).min().orElse(wanted)
-                            + " to "
-                            + IntStream.of(candidates).max().orElse(wanted)
-                            + ": stop a program that uses one"
-                            + (isCrowded
-                                    ? ", or forget a cluster with 'e3fx reset NAME --forget'"
-                                    : ""));
+            boolean isCrowded = IntStream.of(candidates)
+                    .anyMatch(port -> otherPorts.owner(port).isPresent());
+            throw new ClusterException("no free port for "
+                    + member
+                    + " from "
+                    + IntStream.of(candidates).min().orElse(wanted)
+                    + " to "
+                    + IntStream.of(candidates).max().orElse(wanted)
+                    + ": stop a program that uses one"
+                    + (isCrowded ? ", or forget a cluster with 'e3fx reset NAME --forget'" : ""));
         }
 
         private void tell(String member, PortUse use, int wanted, int chosen) {
@@ -223,8 +208,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
 
         private static int[] candidates(int wanted) {
             IntStream above = IntStream.rangeClosed(1, MAX_STEPS).map(step -> wanted + step * STEP);
-            IntStream below =
-                    IntStream.rangeClosed(1, MAX_STEPS_DOWN).map(step -> wanted - step * STEP);
+            IntStream below = IntStream.rangeClosed(1, MAX_STEPS_DOWN).map(step -> wanted - step * STEP);
             return IntStream.concat(above, below)
                     .filter(port -> port >= MIN_PORT && port <= MAX_PORT)
                     .toArray();

@@ -40,8 +40,7 @@ interface PortProbe {
     private static boolean answers(int port) {
         final int timeoutMillis = 200;
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);
             return true;
         } catch (IOException e) {
             return false;

@@ -24,7 +24,8 @@ final class ProcessBirth {
     /** The start of this process; absent on other systems, and when there is no such process. */
     static Optional<String> of(long pid) {
         try {
-            String boot = Files.readString(PROC.resolve("sys/kernel/random/boot_id")).strip();
+            String boot =
+                    Files.readString(PROC.resolve("sys/kernel/random/boot_id")).strip();
             return ticks(Files.readString(PROC.resolve(Long.toString(pid)).resolve("stat")))
                     .map(ticks -> boot + "/" + ticks);
         } catch (IOException _) {

@@ -20,16 +20,12 @@ record ProcessIdentity(long pid, Instant startedAt, Optional<String> birth) {
     /** The identity of a running process; the epoch stands for a beginning that the system does not tell. */
     static ProcessIdentity of(ProcessHandle process) {
         return new ProcessIdentity(
-                process.pid(),
-                process.info().startInstant().orElse(Instant.EPOCH),
-                ProcessBirth.of(process.pid()));
+                process.pid(), process.info().startInstant().orElse(Instant.EPOCH), ProcessBirth.of(process.pid()));
     }
 
     /** The process, if it still runs. */
     Optional<ProcessHandle> find() {
-        return ProcessHandle.of(pid)
-                .filter(ProcessHandle::isAlive)
-                .filter(process -> isThatOf(of(process)));
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> isThatOf(of(process)));
     }
 
     private boolean isThatOf(ProcessIdentity now) {

@@ -33,12 +33,12 @@ public final class ProcessMemory {
 
     private static OptionalLong kibibytesByTool(long pid) throws IOException {
         String number = Long.toString(pid);
-        List<String> tool =
-                NodeRuntime.isWindows()
-                        ? List.of("tasklist", "/FI", "PID eq " + number, "/FO", "CSV", "/NH")
-                        : List.of("ps", "-o", "rss=", "-p", number);
-        Process process =
-                new ProcessBuilder(tool).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        List<String> tool = NodeRuntime.isWindows()
+                ? List.of("tasklist", "/FI", "PID eq " + number, "/FO", "CSV", "/NH")
+                : List.of("ps", "-o", "rss=", "-p", number);
+        Process process = new ProcessBuilder(tool)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try (BufferedReader lines = process.inputReader()) {
             String line = lines.readLine();
             if (line == null || line.isBlank()) {

@@ -72,14 +72,11 @@ record ProcessTable(SequencedMap<String, Run> runs) {
                 json.writeNumberProperty(
                         "startedAtMillis", run.process().startedAt().toEpochMilli());
                 run.process().birth().ifPresent(birth -> json.writeStringProperty("birth", birth));
-                run.end()
-                        .ifPresent(end -> {
-                            json.writeBooleanProperty("asked", end.isAsked());
-                            end.exitCode()
-                                    .ifPresent(code -> json.writeNumberProperty("exitCode", code));
-                            end.lastWords()
-                                    .ifPresent(line -> json.writeStringProperty("lastWords", line));
-                        });
+                run.end().ifPresent(end -> {
+                    json.writeBooleanProperty("asked", end.isAsked());
+                    end.exitCode().ifPresent(code -> json.writeNumberProperty("exitCode", code));
+                    end.lastWords().ifPresent(line -> json.writeStringProperty("lastWords", line));
+                });
                 json.writeEndObject();
             });
             json.writeEndObject();

@@ -23,15 +23,9 @@ final class ProcessTableFile {
         switch (event) {
             case ClusterEvent.ProcessStarted(var member, var pid) -> began(member, pid);
             case ClusterEvent.ProcessFound(var member, var pid) -> began(member, pid);
-            case ClusterEvent.Stopped(var member) ->
-                    ended(member, new End(true, OptionalInt.empty()));
+            case ClusterEvent.Stopped(var member) -> ended(member, new End(true, OptionalInt.empty()));
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
-                    ended(
-                            member,
-                            new End(
-                                    false,
-                                    exitCode,
-                                    new NodeStatus.Failed(exitCode, lastLogLines).lastWords()));
+                ended(member, new End(false, exitCode, new NodeStatus.Failed(exitCode, lastLogLines).lastWords()));
             case ClusterEvent.PortShifted _,
                     ClusterEvent.PortsOfOther _,
                     ClusterEvent.PortsChosen _,
@@ -64,14 +58,11 @@ final class ProcessTableFile {
     private synchronized void began(String member, long pid) {
         ProcessHandle.of(pid)
                 .map(ProcessIdentity::of)
-                .ifPresent(
-                        process -> become(runs.with(member, new Run(process, Optional.empty()))));
+                .ifPresent(process -> become(runs.with(member, new Run(process, Optional.empty()))));
     }
 
     private synchronized void ended(String member, End end) {
-        runs.run(member)
-                .ifPresent(
-                        run -> become(runs.with(member, new Run(run.process(), Optional.of(end)))));
+        runs.run(member).ifPresent(run -> become(runs.with(member, new Run(run.process(), Optional.of(end)))));
     }
 
     private void become(ProcessTable next) {

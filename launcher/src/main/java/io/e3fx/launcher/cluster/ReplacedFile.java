@@ -49,25 +49,17 @@ final class ReplacedFile {
         return out -> out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void replace(Path file, Content content, FileAttribute<?>[] access)
-            throws IOException {
+    private static void replace(Path file, Content content, FileAttribute<?>[] access) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         Files.deleteIfExists(temporary);
         try {
-            try (FileChannel channel =
-                            FileChannel.open(
-                                    temporary,
-                                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                                    access);
+            try (FileChannel channel = FileChannel.open(
+                            temporary, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), access);
                     OutputStream out = Channels.newOutputStream(channel)) {
                 content.writeTo(out);
                 channel.force(true);
             }
-            Files.move(
-                    temporary,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(temporary); // What a full disk has left.
         }

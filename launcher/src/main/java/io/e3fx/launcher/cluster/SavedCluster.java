@@ -37,8 +37,7 @@ public record SavedCluster(Path file) {
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] head = in.readNBytes(WORD.length + 1);
-            if (head.length <= WORD.length
-                    || !Arrays.equals(WORD, Arrays.copyOf(head, WORD.length))) {
+            if (head.length <= WORD.length || !Arrays.equals(WORD, Arrays.copyOf(head, WORD.length))) {
                 throw new ClusterException(file + " is no file of 'e3fx save'");
             }
             if (head[WORD.length] > NEWEST_FORM) {
@@ -73,8 +72,7 @@ public record SavedCluster(Path file) {
         try {
             ReplacedFile.writeSecret(target, out -> Files.copy(file, out));
         } catch (IOException e) {
-            throw new ClusterException(
-                    "cannot write " + target + ": " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot write " + target + ": " + ClusterOpening.reason(e), e);
         }
     }
 }

@@ -76,27 +76,24 @@ final class Signals {
     }
 
     private static String stateByPs(long pid) throws IOException {
-        Process ps =
-                new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(pid))
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(pid))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try (BufferedReader lines = ps.inputReader()) {
             String state = lines.readLine();
             return state == null ? "" : state.trim();
         }
     }
 
-    private static void send(String signal, long pid)
-            throws ClusterException, InterruptedException {
+    private static void send(String signal, long pid) throws ClusterException, InterruptedException {
         if (!canPause()) {
             throw new ClusterException("this system cannot pause a process");
         }
         try {
-            Process kill =
-                    new ProcessBuilder("sh", "-c", "kill " + signal + " " + pid)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process kill = new ProcessBuilder("sh", "-c", "kill " + signal + " " + pid)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (kill.waitFor() != 0) {
                 throw new ClusterException("process " + pid + " took no signal: it has ended");
             }

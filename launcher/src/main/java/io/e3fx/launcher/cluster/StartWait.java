@@ -13,8 +13,7 @@ import java.util.function.Supplier;
  * @param quorum of the whole cluster, at the moment
  * @param events hears from time to time which members are missing
  */
-record StartWait(
-        List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<ClusterEvent> events) {
+record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<ClusterEvent> events) {
 
     /** For callers who wait until the members serve, however slow the machine is. */
     static final Duration FOREVER = Duration.ofDays(365);
@@ -40,7 +39,8 @@ record StartWait(
         long end = begin + deadline.toNanos();
         boolean isServed = false;
         while (true) {
-            List<NodeProcess> starting = members.stream().filter(NodeProcess::isStarting).toList();
+            List<NodeProcess> starting =
+                    members.stream().filter(NodeProcess::isStarting).toList();
             long now = System.nanoTime();
             if (starting.isEmpty() || now - end > 0 || isInVain(starting)) {
                 return;
@@ -51,8 +51,8 @@ record StartWait(
             }
             if (now - news > 0) {
                 news = now + NEWS_INTERVAL.toNanos();
-                starting.forEach(process ->
-                        events.accept(new ClusterEvent.StillStarting(process.member().name())));
+                starting.forEach(process -> events.accept(
+                        new ClusterEvent.StillStarting(process.member().name())));
             }
             Thread.sleep(PAUSE);
         }

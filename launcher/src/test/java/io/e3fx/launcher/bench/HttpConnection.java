@@ -29,32 +29,28 @@ final class HttpConnection implements AutoCloseable {
 
     /** Returns when this member takes a write. */
     static void awaitWrite(Endpoint member) throws Exception {
-        ClusterFixture.await(
-                member + " takes a write",
-                ClusterFixture.PATIENCE,
-                () -> {
-                    try (HttpConnection connection = new HttpConnection(member)) {
-                        return connection.exchange("PUT", "/v2/keys/first", "value=1") / 100 == 2;
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
+        ClusterFixture.await(member + " takes a write", ClusterFixture.PATIENCE, () -> {
+            try (HttpConnection connection = new HttpConnection(member)) {
+                return connection.exchange("PUT", "/v2/keys/first", "value=1") / 100 == 2;
+            } catch (IOException _) {
+                return false;
+            }
+        });
     }
 
     /** Sends a form and reads the whole answer, which must have a length. */
     int exchange(String method, String path, String form) throws IOException {
-        String request =
-                method
-                        + " "
-                        + path
-                        + " HTTP/1.1\r\nHost: "
-                        + socket.getInetAddress().getHostAddress()
-                        + ":"
-                        + socket.getPort()
-                        + "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: "
-                        + form.length()
-                        + "\r\n\r\n"
-                        + form;
+        String request = method
+                + " "
+                + path
+                + " HTTP/1.1\r\nHost: "
+                + socket.getInetAddress().getHostAddress()
+                + ":"
+                + socket.getPort()
+                + "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: "
+                + form.length()
+                + "\r\n\r\n"
+                + form;
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         int status = Integer.parseInt(headerLine().substring(9, 12));
         int length = -1;

@@ -50,11 +50,9 @@ final class PerformanceTable {
         if (lines.stream().noneMatch(line -> line.startsWith("| " + row + " |"))) {
             throw new IOException(DOCUMENT + " has no row for: " + row);
         }
-        String table =
-                lines.stream()
-                        .map(line ->
-                                line.startsWith("| " + row + " |") ? line(line, figures) : line)
-                        .collect(Collectors.joining("\n", "", "\n"));
+        String table = lines.stream()
+                .map(line -> line.startsWith("| " + row + " |") ? line(line, figures) : line)
+                .collect(Collectors.joining("\n", "", "\n"));
         Files.writeString(DOCUMENT, text.substring(0, begin) + table + text.substring(end));
     }
 

@@ -28,8 +28,10 @@ record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
 
     private static long residentBytes(long pid) throws IOException {
         List<String> lines = Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"));
-        String resident =
-                lines.stream().filter(line -> line.startsWith("VmRSS:")).findFirst().orElseThrow();
+        String resident = lines.stream()
+                .filter(line -> line.startsWith("VmRSS:"))
+                .findFirst()
+                .orElseThrow();
         return Long.parseLong(resident.replaceAll("\\D", "")) * 1024;
     }
 

@@ -33,13 +33,11 @@ class PutCostIT {
     private static final double MOST_FORCES = 3.2;
     private static final double MOST_KIB = 180;
 
-    private static final Pattern FORCES =
-            Pattern.compile("(?m)^etcd_disk_wal_fsync_duration_seconds_count (\\d+)");
+    private static final Pattern FORCES = Pattern.compile("(?m)^etcd_disk_wal_fsync_duration_seconds_count (\\d+)");
     private static final Pattern ALLOCATED = Pattern.compile(" allocated=(\\d+)([BKMG]) ");
 
     @Test
-    void aPutWakesFewThreadsForcesEachLogOnceAndAllocatesLittle(@TempDir Path folder)
-            throws Exception {
+    void aPutWakesFewThreadsForcesEachLogOnceAndAllocatesLittle(@TempDir Path folder) throws Exception {
         try (StartedMembers members = StartedMembers.start(Program.E3FX, folder)) {
             Endpoint member = members.endpoints().getFirst();
             HttpConnection.awaitWrite(member);
@@ -85,10 +83,7 @@ class PutCostIT {
         }
 
         Cost since(Cost before) {
-            return new Cost(
-                    switches - before.switches,
-                    forces - before.forces,
-                    kibibytes - before.kibibytes);
+            return new Cost(switches - before.switches, forces - before.forces, kibibytes - before.kibibytes);
         }
 
         Cost each(int count) {
@@ -98,15 +93,13 @@ class PutCostIT {
 
     private static long switchesOf(long pid) throws IOException {
         long sum = 0;
-        try (DirectoryStream<Path> threads =
-                Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
             for (Path thread : threads) {
                 try {
-                    sum +=
-                            Files.readAllLines(thread.resolve("status")).stream()
-                                    .filter(line -> line.startsWith("voluntary_ctxt_switches"))
-                                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                                    .sum();
+                    sum += Files.readAllLines(thread.resolve("status")).stream()
+                            .filter(line -> line.startsWith("voluntary_ctxt_switches"))
+                            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                            .sum();
                 } catch (NoSuchFileException _) {
                     // A thread that has ended meanwhile.
                 }
@@ -116,7 +109,11 @@ class PutCostIT {
     }
 
     private static double allocated(String threads) {
-        return ALLOCATED.matcher(threads).results().mapToDouble(PutCostIT::kibibytes).sum();
+        return ALLOCATED
+                .matcher(threads)
+                .results()
+                .mapToDouble(PutCostIT::kibibytes)
+                .sum();
     }
 
     private static double kibibytes(MatchResult allocated) {
@@ -131,11 +128,9 @@ class PutCostIT {
 
     private static double forcesOf(URI member) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
-            String metrics =
-                    http.send(
-                                    HttpRequest.newBuilder(member.resolve("/metrics")).build(),
-                                    BodyHandlers.ofString())
-                            .body();
+            String metrics = http.send(
+                            HttpRequest.newBuilder(member.resolve("/metrics")).build(), BodyHandlers.ofString())
+                    .body();
             return FORCES.matcher(metrics)
                     .results()
                     .mapToDouble(match -> Double.parseDouble(match.group(1)))

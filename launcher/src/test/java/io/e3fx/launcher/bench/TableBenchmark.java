@@ -37,7 +37,8 @@ class TableBenchmark {
     private static final int FAULTS_CLIENTS = 6;
     private static final int WRITES = 100_000;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
 
     @BeforeAll
     static void prepare() throws Exception {
@@ -49,10 +50,9 @@ class TableBenchmark {
     private record Pair(StartedMembers ours, StartedMembers etcd) implements AutoCloseable {
 
         static Pair start(String name) throws Exception {
-            Pair pair =
-                    new Pair(
-                            StartedMembers.start(Program.E3FX, folder.resolve(name + "-e3fx")),
-                            StartedMembers.start(Program.ETCD, folder.resolve(name + "-etcd")));
+            Pair pair = new Pair(
+                    StartedMembers.start(Program.E3FX, folder.resolve(name + "-e3fx")),
+                    StartedMembers.start(Program.ETCD, folder.resolve(name + "-etcd")));
             HttpConnection.awaitWrite(pair.ours.endpoints().getFirst());
             HttpConnection.awaitWrite(pair.etcd.endpoints().getFirst());
             return pair;
@@ -100,18 +100,14 @@ class TableBenchmark {
                     seconds.of(program).add(secondsSince(start));
                     Endpoint member = members.endpoints().getFirst();
                     List<byte[]> first = MeasuredV2.puts(member).subList(0, 1000);
-                    try (Generator generator =
-                            new Generator(first, 1, () -> new V2Connection(member))) {
+                    try (Generator generator = new Generator(first, 1, () -> new V2Connection(member))) {
                         (program == Program.E3FX ? ours : etcd).add(generator.askAll());
                     }
                 }
             }
         }
         seconds.write("three new members to the first write, s", "%.2f");
-        PerformanceTable.write(
-                "… the first 1,000 after a start",
-                BenchResult.median(ours),
-                BenchResult.median(etcd));
+        PerformanceTable.write("… the first 1,000 after a start", BenchResult.median(ours), BenchResult.median(etcd));
     }
 
     @Test
@@ -144,10 +140,8 @@ class TableBenchmark {
 
     /** Compiled code is what a cluster has most of its life. */
     private static List<MeasuredCluster> warm(Pair pair, ApiVersion api) throws Exception {
-        List<MeasuredCluster> clusters =
-                List.of(
-                        MeasuredCluster.find(api, pair.ours.endpoints()),
-                        MeasuredCluster.find(api, pair.etcd.endpoints()));
+        List<MeasuredCluster> clusters = List.of(
+                MeasuredCluster.find(api, pair.ours.endpoints()), MeasuredCluster.find(api, pair.etcd.endpoints()));
         Rounds rounds = new Rounds(1, WARM_UP);
         var _ = rounds.measure(clusters, Load.PUT, 64);
         var _ = rounds.measure(clusters, Load.QUORUM_GET, 64);
@@ -155,8 +149,7 @@ class TableBenchmark {
         return clusters;
     }
 
-    private static void measure(
-            List<MeasuredCluster> clusters, String row, Load load, int connections)
+    private static void measure(List<MeasuredCluster> clusters, String row, Load load, int connections)
             throws Exception {
         List<BenchResult> figures = LOAD.measure(clusters, load, connections);
         PerformanceTable.write(row, figures.getFirst(), figures.getLast());
@@ -170,8 +163,7 @@ class TableBenchmark {
             for (Program program : Program.values()) {
                 StartedMembers members = program == Program.E3FX ? pair.ours : pair.etcd;
                 Endpoint member = members.endpoints().getFirst();
-                try (Generator generator =
-                        MeasuredV3.calls(member, MeasuredV3.PUT, 64, MeasuredV3.puts(WRITES))) {
+                try (Generator generator = MeasuredV3.calls(member, MeasuredV3.PUT, 64, MeasuredV3.puts(WRITES))) {
                     var _ = generator.askAll();
                 }
                 for (long pid : members.pids()) {
@@ -195,17 +187,14 @@ class TableBenchmark {
 
     private static void awaitAll(StartedMembers members) throws Exception {
         for (Endpoint member : members.endpoints()) {
-            await(
-                    member + " serves",
-                    PATIENCE,
-                    () -> {
-                        try (Generator read = MeasuredV3.reads(Load.QUORUM_GET, member, 1)) {
-                            var _ = read.askAll();
-                            return true;
-                        } catch (IOException _) {
-                            return false;
-                        }
-                    });
+            await(member + " serves", PATIENCE, () -> {
+                try (Generator read = MeasuredV3.reads(Load.QUORUM_GET, member, 1)) {
+                    var _ = read.askAll();
+                    return true;
+                } catch (IOException _) {
+                    return false;
+                }
+            });
         }
     }
 
@@ -216,15 +205,14 @@ class TableBenchmark {
         try (Pair pair = Pair.start("idle")) {
             List<Long> pids = new ArrayList<>(pair.ours.pids());
             pids.addAll(pair.etcd.pids());
-            List<Duration> before = pids.stream().map(TableBenchmark::processorTime).toList();
+            List<Duration> before =
+                    pids.stream().map(TableBenchmark::processorTime).toList();
             Thread.sleep(IDLE);
             for (int i = 0; i < pids.size(); i++) {
                 Program program = i < pids.size() / 2 ? Program.E3FX : Program.ETCD;
                 Duration used = processorTime(pids.get(i)).minus(before.get(i));
                 percent.of(program).add(100.0 * used.toMillis() / IDLE.toMillis());
-                megabytes
-                        .of(program)
-                        .add(ProcessFootprint.ofNative(pids.get(i)).residentBytes() / 1e6);
+                megabytes.of(program).add(ProcessFootprint.ofNative(pids.get(i)).residentBytes() / 1e6);
             }
         }
         percent.write("a member idle for 5 minutes: % of a processor", "%.1f");
@@ -244,8 +232,7 @@ class TableBenchmark {
         for (int round = 0; round < FAULTS_ROUNDS; round++) {
             for (Program program : Program.values()) {
                 try (StartedMembers members =
-                        StartedMembers.start(
-                                program, folder.resolve(program + "-faults-" + round))) {
+                        StartedMembers.start(program, folder.resolve(program + "-faults-" + round))) {
                     HttpConnection.awaitWrite(members.endpoints().getFirst());
                     answers.of(program).add((double) answersUnderFaults(members));
                 }
@@ -260,13 +247,11 @@ class TableBenchmark {
         long start = System.nanoTime();
         for (int i = 0; i < FAULTS_CLIENTS; i++) {
             int first = i;
-            clients.add(
-                    Thread.ofPlatform()
-                            .start(() -> {
-                                for (int turn = first; secondsSince(start) < 40; turn++) {
-                                    write(members.endpoints().get(turn % 3), start, answers);
-                                }
-                            }));
+            clients.add(Thread.ofPlatform().start(() -> {
+                for (int turn = first; secondsSince(start) < 40; turn++) {
+                    write(members.endpoints().get(turn % 3), start, answers);
+                }
+            }));
         }
         for (int second = 0; second < 40; second += 20) {
             until(start, second + 2);
@@ -294,8 +279,7 @@ class TableBenchmark {
     /** Through one member, until it fails or all is over. */
     private static void write(Endpoint member, long start, AtomicLong answers) {
         try (HttpConnection connection = new HttpConnection(member)) {
-            while (secondsSince(start) < 40
-                    && connection.exchange("PUT", "/v2/keys/faults", "value=1") / 100 == 2) {
+            while (secondsSince(start) < 40 && connection.exchange("PUT", "/v2/keys/faults", "value=1") / 100 == 2) {
                 answers.incrementAndGet();
             }
         } catch (IOException _) {

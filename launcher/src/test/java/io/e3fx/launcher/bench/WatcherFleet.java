@@ -25,17 +25,15 @@ final class WatcherFleet implements AutoCloseable {
 
     /** Connects all; none watches yet. */
     WatcherFleet(Endpoint member, int count, String directory) throws IOException {
-        this.request =
-                ("GET /v2/keys"
-                                + directory
-                                + "?wait=true&recursive=true HTTP/1.1\r\nHost: "
-                                + member.authority()
-                                + "\r\n\r\n")
-                        .getBytes(StandardCharsets.US_ASCII);
+        this.request = ("GET /v2/keys"
+                        + directory
+                        + "?wait=true&recursive=true HTTP/1.1\r\nHost: "
+                        + member.authority()
+                        + "\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
         try {
             for (int i = 0; i < count; i++) {
-                SocketChannel channel =
-                        SocketChannel.open(new InetSocketAddress(member.host(), member.port()));
+                SocketChannel channel = SocketChannel.open(new InetSocketAddress(member.host(), member.port()));
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 channel.configureBlocking(false);
                 Watcher watcher = new Watcher(channel);
@@ -64,7 +62,8 @@ final class WatcherFleet implements AutoCloseable {
 
     private void awaitAll(Stage stage, Duration deadline) throws IOException {
         long end = System.nanoTime() + deadline.toNanos();
-        long missing = watchers.stream().filter(watcher -> !watcher.reached(stage)).count();
+        long missing =
+                watchers.stream().filter(watcher -> !watcher.reached(stage)).count();
         while (missing > 0) {
             if (System.nanoTime() > end) {
                 throw new IOException(missing + " watchers are not " + stage + " in time");

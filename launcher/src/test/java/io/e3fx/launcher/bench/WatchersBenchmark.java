@@ -27,7 +27,8 @@ class WatchersBenchmark {
     private static final Duration WARM_UP = Duration.ofSeconds(30);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** One subject's figures, all rounds. */
     private record Rates(List<Double> without, List<Double> with, List<Double> millisToTellAll) {
@@ -45,8 +46,7 @@ class WatchersBenchmark {
     }
 
     private void measure(Program program) throws Exception {
-        try (StartedMembers members =
-                StartedMembers.start(program, folder.resolve(program.name()))) {
+        try (StartedMembers members = StartedMembers.start(program, folder.resolve(program.name()))) {
             HttpConnection.awaitWrite(members.endpoints().getFirst());
             MeasuredCluster cluster = MeasuredCluster.find(ApiVersion.V2, members.endpoints());
             Endpoint member = cluster.leader();
@@ -69,8 +69,7 @@ class WatchersBenchmark {
         }
     }
 
-    private static ProcessFootprint memory(Program program, long pid)
-            throws IOException, InterruptedException {
+    private static ProcessFootprint memory(Program program, long pid) throws IOException, InterruptedException {
         return switch (program) {
             case E3FX -> ProcessFootprint.ofJava(pid);
             case ETCD -> ProcessFootprint.ofNative(pid);
@@ -113,10 +112,9 @@ class WatchersBenchmark {
                 each(before.residentBytes(), after.residentBytes()),
                 before.liveBytes().isPresent() && after.liveBytes().isPresent()
                         ? "; live objects %.1f KiB each"
-                                .formatted(
-                                        each(
-                                                before.liveBytes().getAsLong(),
-                                                after.liveBytes().getAsLong()))
+                                .formatted(each(
+                                        before.liveBytes().getAsLong(),
+                                        after.liveBytes().getAsLong()))
                         : "");
     }
 

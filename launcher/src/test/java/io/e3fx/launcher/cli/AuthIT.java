@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The commands for a local cluster that has auth enabled on one API. */
 @Timeout(300)
 class AuthIT {
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     @ParameterizedTest
     @CsvSource({"v2, v3", "v3, v2"})
-    void commandsNeedNoPasswordAndReportTheUnprotectedKeyspace(String enabled, String open)
-            throws Exception {
+    void commandsNeedNoPasswordAndReportTheUnprotectedKeyspace(String enabled, String open) throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
@@ -38,8 +38,7 @@ class AuthIT {
 
             String warning = "the " + open + " keyspace is unprotected";
             assertThat(run("status")).contains(warning);
-            assertThat(run("status", "--json"))
-                    .contains("\"unprotectedKeyspace\":\"" + open + "\"");
+            assertThat(run("status", "--json")).contains("\"unprotectedKeyspace\":\"" + open + "\"");
             run("save", home.resolve("saved").toString());
             run("remove", "etcd3", "--yes");
             run("add");
@@ -58,16 +57,13 @@ class AuthIT {
         }
     }
 
-    private static void send(MemberLayout member, String method, String path, String body)
-            throws Exception {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(member.endpoint() + path))
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build();
+    private static void send(MemberLayout member, String method, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(member.endpoint() + path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpResponse<String> response =
-                    http.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
             assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
         }
     }

@@ -17,13 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code bench} refuses before it asks any member; {@link BenchIT} has what it measures. */
 class BenchCommandTest {
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     --api 4                            | --api is 2 or 3
                     --load nosuch                      | Invalid value for option '--load'
                     --api 2 --load put,watch           | there is no load 'watch' of the v2 API
@@ -43,12 +41,11 @@ class BenchCommandTest {
     /** It may be one that others need. */
     @Test
     void aClusterThatIsNotOnLoopbackIsNotAskedWithoutAWord() throws Exception {
-        Optional<InetAddress> own =
-                NetworkInterface.networkInterfaces()
-                        .flatMap(NetworkInterface::inetAddresses)
-                        .filter(address -> address instanceof Inet4Address)
-                        .filter(address -> !address.isLoopbackAddress())
-                        .findFirst();
+        Optional<InetAddress> own = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address)
+                .filter(address -> !address.isLoopbackAddress())
+                .findFirst();
         Assumptions.assumeTrue(own.isPresent(), "this machine has a network");
         try (ServerSocket member = new ServerSocket(0, 1, own.get())) {
             String url = "http://" + own.get().getHostAddress() + ":" + member.getLocalPort();

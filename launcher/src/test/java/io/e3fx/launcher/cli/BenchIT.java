@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class BenchIT {
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
 
     private static MemberProcesses members;
 
@@ -41,9 +42,7 @@ class BenchIT {
     void theLoadsOfV2() throws Exception {
         CommandRun ran = bench("--api", "2", "--load", "put,get,quorum-get");
 
-        assertThat(ran.out())
-                .containsPattern("put +2 +[1-9]")
-                .containsPattern("quorum-get +2 +[1-9]");
+        assertThat(ran.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
         try (ClusterClient client = new V2Client(endpoints())) {
             assertThat(client.exists("/e3fx-bench").value()).isFalse();
         }
@@ -63,7 +62,8 @@ class BenchIT {
     void theFieldsAreThoseOfTheDocument() throws Exception {
         String url = endpoints().getFirst().toString();
         JsonShape alone = JsonShape.of(bench("--load", "put", "--json").out());
-        JsonShape compared = JsonShape.of(bench("--load", "put", "--compare", url, "--json").out());
+        JsonShape compared =
+                JsonShape.of(bench("--load", "put", "--compare", url, "--json").out());
 
         assertThat(alone.and(compared)).isEqualTo(CommandDocument.json("bench"));
     }

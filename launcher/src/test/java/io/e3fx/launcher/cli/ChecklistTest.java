@@ -25,24 +25,17 @@ class ChecklistTest {
 
     @BeforeEach
     void begin() {
-        checklist.begin(
-                new ClusterLayout(
-                        Path.of("demo"), List.of(member("etcd1", 1), member("etcd2", 3))));
+        checklist.begin(new ClusterLayout(Path.of("demo"), List.of(member("etcd1", 1), member("etcd2", 3))));
     }
 
     private static MemberLayout member(String name, int port) {
         return new MemberLayout(
-                name,
-                new MemberPorts(port, port + 1),
-                Origin.FOUNDER,
-                Path.of(name + ".etcd"),
-                Path.of(name + ".log"));
+                name, new MemberPorts(port, port + 1), Origin.FOUNDER, Path.of(name + ".etcd"), Path.of(name + ".log"));
     }
 
     @Test
     void eachMemberAndTheLeaderHaveALineThatFillsInPlace() {
-        assertThat(checklist.lines(AnsiColours.NONE))
-                .containsExactly("  · etcd1", "  · etcd2", "  · a leader");
+        assertThat(checklist.lines(AnsiColours.NONE)).containsExactly("  · etcd1", "  · etcd2", "  · a leader");
 
         checklist.note(new ClusterEvent.PortsChosen("etcd2", new MemberPorts(3, 4)));
         checklist.note(new ClusterEvent.ProcessStarted("etcd1", 7));
@@ -60,21 +53,13 @@ class ChecklistTest {
         checklist.note(new ClusterEvent.LeaderKnown("etcd1"));
 
         assertThat(checklist.lines(AnsiColours.NONE))
-                .containsExactly(
-                        "  ✔ etcd1  ready at http://127.0.0.1:1",
-                        "  ✘ etcd2  ended",
-                        "  ✔ etcd1 leads");
+                .containsExactly("  ✔ etcd1  ready at http://127.0.0.1:1", "  ✘ etcd2  ended", "  ✔ etcd1 leads");
     }
 
     @Test
     void aShiftedPortStaysInSight() {
-        checklist.note(
-                new ClusterEvent.PortShifted(
-                        "etcd1",
-                        ClusterEvent.PortUse.CLIENT,
-                        2379,
-                        2389,
-                        Optional.of("nginx (process 7)")));
+        checklist.note(new ClusterEvent.PortShifted(
+                "etcd1", ClusterEvent.PortUse.CLIENT, 2379, 2389, Optional.of("nginx (process 7)")));
 
         assertThat(checklist.lines(AnsiColours.NONE))
                 .startsWith(
@@ -86,8 +71,7 @@ class ChecklistTest {
         checklist.note(new ClusterEvent.PortsOfOther(2379, "a", List.of(2389, 22389, 32389)));
 
         assertThat(checklist.lines(AnsiColours.NONE))
-                .startsWith(
-                        "  ! port 2379 belongs to cluster a: here clients use 2389, 22389, 32389");
+                .startsWith("  ! port 2379 belongs to cluster a: here clients use 2389, 22389, 32389");
     }
 
     @Test
@@ -99,8 +83,7 @@ class ChecklistTest {
         redrawn.show(List.of("a", "c", "d"));
 
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .isEqualTo(
-                        "\033[?7l\ra\033[K\n\rb\033[K\n\033[?7h"
-                                + "\033[?7l\033[2A\ra\033[K\n\rc\033[K\n\rd\033[K\n\033[?7h");
+                .isEqualTo("\033[?7l\ra\033[K\n\rb\033[K\n\033[?7h"
+                        + "\033[?7l\033[2A\ra\033[K\n\rc\033[K\n\rd\033[K\n\033[?7h");
     }
 }

@@ -22,9 +22,9 @@ final class CommandDocument {
     /** Its section. */
     static String section(String command) throws IOException {
         return Arrays.stream(Files.readString(DOCUMENT).split("(?m)^## ", -1))
-                .filter(text ->
-                        Arrays.asList(text.lines().findFirst().orElse("").split("[ ,]+", -1))
-                                .contains(command))
+                .filter(text -> Arrays.asList(
+                                text.lines().findFirst().orElse("").split("[ ,]+", -1))
+                        .contains(command))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no section about " + command));
     }
@@ -39,9 +39,7 @@ final class CommandDocument {
             } else if (isInTable && line.startsWith("| `")) {
                 List<String> cells = Arrays.asList(line.split(" *\\| *", -1));
                 Set<String> types = new TreeSet<>(Arrays.asList(cells.get(2).split(" or ", -1)));
-                NAME.matcher(cells.get(1))
-                        .results()
-                        .forEach(name -> fields.put(name.group(1), types));
+                NAME.matcher(cells.get(1)).results().forEach(name -> fields.put(name.group(1), types));
             } else if (isInTable && line.isEmpty()) {
                 break;
             }

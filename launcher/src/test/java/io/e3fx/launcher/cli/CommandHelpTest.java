@@ -25,11 +25,10 @@ class CommandHelpTest {
     }
 
     static CommandLine line() {
-        Console console =
-                new Console(
-                        InputStream.nullInputStream(),
-                        new PrintStream(OutputStream.nullOutputStream()),
-                        new PrintStream(OutputStream.nullOutputStream()));
+        Console console = new Console(
+                InputStream.nullInputStream(),
+                new PrintStream(OutputStream.nullOutputStream()),
+                new PrintStream(OutputStream.nullOutputStream()));
         return Main.commandLine(console, Map.of());
     }
 
@@ -61,7 +60,8 @@ class CommandHelpTest {
     @ParameterizedTest
     @MethodSource("commands")
     void theDocumentHasItsOptionsAndExitStatuses(String command) throws Exception {
-        CommandLine.Model.CommandSpec spec = line().getSubcommands().get(command).getCommandSpec();
+        CommandLine.Model.CommandSpec spec =
+                line().getSubcommands().get(command).getCommandSpec();
         String section = CommandDocument.section(command);
 
         for (OptionSpec option : spec.options()) {

@@ -24,20 +24,18 @@ final class CommandProcess {
     static CommandRun runWithin(List<String> setup, Path home, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(setup);
-        command.addAll(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.e3fx.launcher.cli.Main"));
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.e3fx.launcher.cli.Main"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("E3FX_HOME", home.toString());
         Process process = builder.start();
         try {
-            String said =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("does not end: " + said);
             }

@@ -32,27 +32,19 @@ record CommandRun(int status, String out, String err) {
         return onTerminal(Map.of("E3FX_HOME", home.toString()), typed, arguments);
     }
 
-    static CommandRun onTerminal(
-            Map<String, String> environment, String typed, String... arguments) {
+    static CommandRun onTerminal(Map<String, String> environment, String typed, String... arguments) {
         return run(true, typed, environment, arguments);
     }
 
     private static CommandRun run(
-            boolean isTerminal,
-            String typed,
-            Map<String, String> environment,
-            String... arguments) {
+            boolean isTerminal, String typed, Map<String, String> environment, String... arguments) {
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
         PrintStream warned = new PrintStream(err, true, StandardCharsets.UTF_8);
-        Console console =
-                isTerminal
-                        ? Console.ofTerminal(in, printed, warned)
-                        : new Console(in, printed, warned);
+        Console console = isTerminal ? Console.ofTerminal(in, printed, warned) : new Console(in, printed, warned);
         int status = Main.run(console, new HashMap<>(environment), arguments);
-        return new CommandRun(
-                status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new CommandRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -11,6 +11,7 @@ public final class CompletionScripts {
 
     /** The script for this shell. */
     public static String of(Completion.Shell shell) {
-        return CommandRun.of(Map.of(), "completion", shell.name().toLowerCase(Locale.ROOT)).out();
+        return CommandRun.of(Map.of(), "completion", shell.name().toLowerCase(Locale.ROOT))
+                .out();
     }
 }

@@ -69,16 +69,12 @@ class DetachedIT {
                 .isEqualTo("e3fx: etcd2 does not run: start it with 'e3fx start etcd2'\n");
         assertThat(run("start", "etcd2").out()).startsWith("etcd2 serves at http://127.0.0.1:");
         assertThat(run("lead", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 leads\n", ""));
-        assertThat(run("status", "--json").out())
-                .contains("\"health\":\"healthy\"", "\"leader\":\"etcd2\"");
+        assertThat(run("status", "--json").out()).contains("\"health\":\"healthy\"", "\"leader\":\"etcd2\"");
         assertThat(run("logs", "-n", "200").out()).contains("etcd2 | ", "starting name=etcd2");
         assertThat(run("up", "--fresh", "--yes").err())
                 .contains("the cluster 'default' runs: stop it with 'e3fx down default'");
 
-        assertThat(run("down"))
-                .isEqualTo(
-                        new CommandRun(
-                                0, "default: all members are stopped; the data stays\n", ""));
+        assertThat(run("down")).isEqualTo(new CommandRun(0, "default: all members are stopped; the data stays\n", ""));
         assertThat(run("down").status()).isEqualTo(3);
         assertThat(run("ps").out()).doesNotContain(" Up ").contains("Stopped");
     }
@@ -89,9 +85,7 @@ class DetachedIT {
         Process up = e3fx(output, "up");
         try {
             ClusterFixture.await(
-                    "it serves",
-                    PATIENCE,
-                    () -> Files.readString(output).contains("Ctrl+C ends this command alone."));
+                    "it serves", PATIENCE, () -> Files.readString(output).contains("Ctrl+C ends this command alone."));
             assertThat(run("ls").out()).contains("running", "3 of 3");
 
             up.destroy();
@@ -99,8 +93,7 @@ class DetachedIT {
             assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(up.exitValue()).isZero();
             assertThat(Files.readString(output))
-                    .endsWith(
-                            "The members that run go on: see 'e3fx ps', stop them with 'e3fx down'.\n");
+                    .endsWith("The members that run go on: see 'e3fx ps', stop them with 'e3fx down'.\n");
             assertThat(run("ls").out()).contains("detached", "3 of 3");
         } finally {
             up.destroyForcibly().waitFor();
@@ -123,7 +116,8 @@ class DetachedIT {
         assertThat(endpoints.find()).isTrue();
         try (V2Client client = new V2Client(Endpoint.parseList(endpoints.group(1)))) {
             client.set("/kept", "yes");
-            Path script = Files.writeString(home.resolve("it's.sh"), run("eject").out());
+            Path script =
+                    Files.writeString(home.resolve("it's.sh"), run("eject").out());
             String procfile = run("eject", "--format", "procfile").out();
             assertThat(run("down").status()).isZero();
 
@@ -151,13 +145,13 @@ class DetachedIT {
         ProcessBuilder builder = new ProcessBuilder("sh");
         builder.command().addAll(List.of(arguments));
         return builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("out").toFile()))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(home.resolve("out").toFile()))
                 .start();
     }
 
     /** And that nothing is left when those that run the members are asked to end. */
-    private static void assertKept(V2Client client, List<Process> started, int children)
-            throws Exception {
+    private static void assertKept(V2Client client, List<Process> started, int children) throws Exception {
         List<ProcessHandle> members = List.of();
         try {
             ClusterFixture.await("the key", PATIENCE, () -> isKept(client));
@@ -174,7 +168,11 @@ class DetachedIT {
 
     private static boolean isKept(V2Client client) throws InterruptedException {
         try {
-            return client.get("/kept", ReadOption.QUORUM).value().value().orElse("").equals("yes");
+            return client.get("/kept", ReadOption.QUORUM)
+                    .value()
+                    .value()
+                    .orElse("")
+                    .equals("yes");
         } catch (EtcdException e) {
             return false;
         }
@@ -185,13 +183,12 @@ class DetachedIT {
     }
 
     private Process e3fx(Path output, String... arguments) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.e3fx.launcher.cli.Main");
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.e3fx.launcher.cli.Main");
         builder.command().addAll(List.of(arguments));
         builder.environment().put("E3FX_HOME", home.toString());
         return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();

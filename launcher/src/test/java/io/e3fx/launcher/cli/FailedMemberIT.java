@@ -48,10 +48,8 @@ class FailedMemberIT {
         CommandRun up = CommandProcess.run(home, "up", "--detach");
 
         assertThat(up.status()).as(up.out()).isZero();
-        assertThat(up.out())
-                .contains("etcd2 ended with status 1: ", "'e3fx wipe etcd2'", "'e3fx start etcd2'");
-        String reason =
-                up.out().replaceFirst("(?s).*\n(etcd2 ended with status 1: [^\n]+).*", "$1");
+        assertThat(up.out()).contains("etcd2 ended with status 1: ", "'e3fx wipe etcd2'", "'e3fx start etcd2'");
+        String reason = up.out().replaceFirst("(?s).*\n(etcd2 ended with status 1: [^\n]+).*", "$1");
         assertThat(CommandRun.of(home, "ps").out()).contains("Exit 1", reason);
         assertThat(CommandRun.of(home, "ls").out()).contains("2 of 3", reason);
         CommandRun status = CommandRun.of(home, "status");
@@ -59,8 +57,7 @@ class FailedMemberIT {
         assertThat(status.out()).contains(reason);
 
         assertThat(CommandRun.of(home, "wipe", "etcd2", "--yes"))
-                .isEqualTo(
-                        new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
+                .isEqualTo(new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
         assertThat(CommandRun.of(home, "status").status()).isZero();
     }
 

@@ -13,16 +13,12 @@ import org.junit.jupiter.api.Test;
 
 class FaultWordsTest {
 
-    private static final MemberFaults ALL =
-            new MemberFaults(
-                    List.of(
-                            fault(new Effect.Drop(), Optional.empty(), Duration.ofMillis(58_900)),
-                            fault(
-                                    new Effect.Delay(Duration.ofMillis(200)),
-                                    Optional.empty(),
-                                    Duration.ofSeconds(90)),
-                            fault(new Effect.Refuse(), Optional.of("ad"), Duration.ofMillis(3))),
-                    Duration.ofSeconds(-5));
+    private static final MemberFaults ALL = new MemberFaults(
+            List.of(
+                    fault(new Effect.Drop(), Optional.empty(), Duration.ofMillis(58_900)),
+                    fault(new Effect.Delay(Duration.ofMillis(200)), Optional.empty(), Duration.ofSeconds(90)),
+                    fault(new Effect.Refuse(), Optional.of("ad"), Duration.ofMillis(3))),
+            Duration.ofSeconds(-5));
 
     private static MemberFault fault(Effect effect, Optional<String> peer, Duration remaining) {
         return new MemberFault(effect, peer, Direction.BOTH, remaining);
@@ -31,8 +27,7 @@ class FaultWordsTest {
     @Test
     void eachIsSaidWithItsRemainingTime() {
         assertThat(FaultWords.of(Optional.of(ALL)))
-                .isEqualTo(
-                        "isolated for 58s, slow by 200ms for 1m30s, partly refused for 1s, clock 5s behind");
+                .isEqualTo("isolated for 58s, slow by 200ms for 1m30s, partly refused for 1s, clock 5s behind");
         assertThat(FaultWords.of(Optional.of(new MemberFaults(List.of(), Duration.ZERO))))
                 .isEmpty();
         assertThat(FaultWords.of(Optional.empty())).isEmpty();

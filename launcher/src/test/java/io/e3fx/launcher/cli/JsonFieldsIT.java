@@ -56,8 +56,7 @@ class JsonFieldsIT {
             failToStart(cluster, "etcd2");
             assertThat(CommandRun.of(home, "pause", "etcd3").status()).isZero();
             look();
-            assertThat(CommandRun.of(home, "ls", "--json").out())
-                    .contains("\"members\":3,\"up\":2,");
+            assertThat(CommandRun.of(home, "ls", "--json").out()).contains("\"members\":3,\"up\":2,");
             assertThat(CommandRun.of(home, "resume", "etcd3").status()).isZero();
         }
 
@@ -77,19 +76,14 @@ class JsonFieldsIT {
     private void look() {
         for (String command : JsonFieldsTest.listings()) {
             told.merge(
-                    command,
-                    JsonShape.of(CommandRun.of(home, command, "--json").out()),
-                    JsonShape::and);
+                    command, JsonShape.of(CommandRun.of(home, command, "--json").out()), JsonShape::and);
         }
     }
 
     /** So that the doctor has something to say. */
     private void lookWithAPortTaken() throws Exception {
-        int port =
-                Integer.parseInt(
-                        CommandRun.of(home, "ls", "--json")
-                                .out()
-                                .replaceFirst("(?s).*?http://127.0.0.1:(\\d+).*", "$1"));
+        int port = Integer.parseInt(
+                CommandRun.of(home, "ls", "--json").out().replaceFirst("(?s).*?http://127.0.0.1:(\\d+).*", "$1"));
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             look();
         }
@@ -98,24 +92,20 @@ class JsonFieldsIT {
     /** With all others, and with one of them, which no command can. */
     private static void slowOne(List<MemberLayout> members) throws Exception {
         MemberLayout first = members.getFirst();
-        String token =
-                Files.readString(first.dataDirectory().resolve("member").resolve("admin-token"));
+        String token = Files.readString(first.dataDirectory().resolve("member").resolve("admin-token"));
         String peer;
         try (V2Client client = new V2Client(List.of(members.getLast().endpoint()))) {
             peer = client.stats().value().id();
         }
         try (HttpClient http = HttpClient.newHttpClient()) {
             for (String query : List.of("effect=delay&delayMillis=1", "effect=drop&peer=" + peer)) {
-                HttpRequest request =
-                        HttpRequest.newBuilder(
-                                        URI.create(
-                                                first.endpoint()
-                                                        + "/e3fx/v1/admin/faults?lastingMillis=600000&"
-                                                        + query))
-                                .header("Authorization", "Bearer " + token.trim())
-                                .POST(HttpRequest.BodyPublishers.noBody())
-                                .build();
-                assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+                HttpRequest request = HttpRequest.newBuilder(
+                                URI.create(first.endpoint() + "/e3fx/v1/admin/faults?lastingMillis=600000&" + query))
+                        .header("Authorization", "Bearer " + token.trim())
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+                assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                                .statusCode())
                         .isEqualTo(200);
             }
         }

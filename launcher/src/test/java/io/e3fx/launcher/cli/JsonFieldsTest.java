@@ -32,13 +32,12 @@ class JsonFieldsTest {
     static List<String> listings() {
         return CommandHelpTest.commands().stream()
                 .filter(command -> !command.equals("bench"))
-                .filter(command ->
-                        CommandHelpTest.line()
-                                        .getSubcommands()
-                                        .get(command)
-                                        .getCommandSpec()
-                                        .findOption("--json")
-                                != null)
+                .filter(command -> CommandHelpTest.line()
+                                .getSubcommands()
+                                .get(command)
+                                .getCommandSpec()
+                                .findOption("--json")
+                        != null)
                 .toList();
     }
 
@@ -57,16 +56,14 @@ class JsonFieldsTest {
         Map<String, Set<String>> told = JsonShape.of(ran.out()).types();
         assertThat(told).isNotEmpty();
         assertThat(told)
-                .allSatisfy((field, types) ->
-                        assertThat(documented.getOrDefault(field, Set.of()))
-                                .as(field)
-                                .containsAll(types));
+                .allSatisfy((field, types) -> assertThat(documented.getOrDefault(field, Set.of()))
+                        .as(field)
+                        .containsAll(types));
         // Nobody tells faults of a member that does not run, so there are none with fields.
         assertThat(documented.keySet())
-                .allSatisfy(field ->
-                        assertThat(field.contains("faults[]") || told.containsKey(field))
-                                .as(field)
-                                .isTrue());
+                .allSatisfy(field -> assertThat(field.contains("faults[]") || told.containsKey(field))
+                        .as(field)
+                        .isTrue());
         assertThat(CommandDocument.section(command))
                 .contains(ran.out().startsWith("[") ? "prints an array" : "prints one object");
     }

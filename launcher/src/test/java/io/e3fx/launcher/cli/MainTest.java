@@ -51,14 +51,9 @@ class MainTest {
 
     @Test
     void badArgumentsAreOneLineAndAHintWithStatus2() {
-        assertThat(run("nosuch"))
-                .isEqualTo(new Ran(2, "", "e3fx: there is no command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("nosuch")).isEqualTo(new Ran(2, "", "e3fx: there is no command 'nosuch'\nTry: e3fx help\n"));
         assertThat(run("up", "--nosuch"))
-                .isEqualTo(
-                        new Ran(
-                                2,
-                                "",
-                                "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
+                .isEqualTo(new Ran(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
     }
 
     @Test
@@ -69,37 +64,31 @@ class MainTest {
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err())
                 .startsWith("e3fx: the folder for data, /data")
-                .endsWith(
-                        "cannot be reached in this locale: set LC_ALL to one with UTF-8, such as C.UTF-8\n");
+                .endsWith("cannot be reached in this locale: set LC_ALL to one with UTF-8, such as C.UTF-8\n");
     }
 
     @Test
     void theLinesToTryUseAllThreeMembers() {
-        assertThat(
-                        UpReport.examples(
-                                Endpoint.parseList(
-                                        "http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3")))
+        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3")))
                 .containsExactly(
                         "  ETCDCTL_API=3 etcdctl put foo \"Hello foo\"",
                         "  curl http://127.0.0.1:2379/v3/kv/put -d '{\"key\":\"Zm9v\",\"value\":\"SGVsbG8gZm9v\"}'",
                         "  curl -L http://127.0.0.1:2379/v2/keys/foo -XPUT -d value=\"Hello foo\"",
                         "  curl -L http://127.0.0.1:2/v2/keys/foo",
                         "  curl -L http://127.0.0.1:3/v2/members");
-        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:4001")).getFirst())
-                .isEqualTo(
-                        "  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
+        assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:4001"))
+                        .getFirst())
+                .isEqualTo("  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
     }
 
     private static Ran run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Console console =
-                new Console(
-                        new ByteArrayInputStream(new byte[0]),
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8));
+        Console console = new Console(
+                new ByteArrayInputStream(new byte[0]),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
         int status = Main.run(console, Map.of(), arguments);
-        return new Ran(
-                status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new Ran(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -24,6 +24,7 @@ class ManualPageTest {
                 .startsWith(".TH E3FX 1\n.SH NAME\ne3fx \\- ")
                 .contains(".SH \"e3fx up\"\n.nf\n\\&Usage: e3fx up ", "\\-\\-base\\-port");
         assertThat(page.lines().filter(text -> text.startsWith(".SH \"e3fx ")))
-                .hasSameSizeAs(line.getSubcommands().values().stream().distinct().toList());
+                .hasSameSizeAs(
+                        line.getSubcommands().values().stream().distinct().toList());
     }
 }

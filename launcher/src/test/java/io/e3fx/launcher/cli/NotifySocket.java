@@ -30,14 +30,10 @@ final class NotifySocket implements AutoCloseable {
             structure.set(JAVA_SHORT, 0, (short) AF_UNIX);
             byte[] name = address.replace('@', '\0').getBytes(StandardCharsets.US_ASCII);
             MemorySegment.copy(name, 0, structure, JAVA_BYTE, 2, name.length);
-            descriptor =
-                    (int)
-                            function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT)
-                                    .invokeExact(AF_UNIX, SOCK_DGRAM, 0);
-            int bound =
-                    (int)
-                            function("bind", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT)
-                                    .invokeExact(descriptor, structure, (int) structure.byteSize());
+            descriptor = (int)
+                    function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT).invokeExact(AF_UNIX, SOCK_DGRAM, 0);
+            int bound = (int) function("bind", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT)
+                    .invokeExact(descriptor, structure, (int) structure.byteSize());
             if (bound != 0) {
                 throw new AssertionError("cannot listen at " + address);
             }
@@ -48,11 +44,8 @@ final class NotifySocket implements AutoCloseable {
     String next() throws Throwable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment message = arena.allocate(LONGEST);
-            long length =
-                    (long)
-                            function("recv", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
-                                    .invokeExact(
-                                            descriptor, message, message.byteSize(), MSG_DONTWAIT);
+            long length = (long) function("recv", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
+                    .invokeExact(descriptor, message, message.byteSize(), MSG_DONTWAIT);
             byte[] bytes = message.asSlice(0, Math.max(0, length)).toArray(JAVA_BYTE);
             return new String(bytes, StandardCharsets.US_ASCII);
         }
@@ -68,8 +61,7 @@ final class NotifySocket implements AutoCloseable {
     }
 
     @SuppressWarnings("restricted")
-    private static MethodHandle function(
-            String name, MemoryLayout result, MemoryLayout... arguments) {
+    private static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));

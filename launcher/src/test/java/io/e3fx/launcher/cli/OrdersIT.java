@@ -92,11 +92,7 @@ class OrdersIT {
         for (String order : List.of("isolate", "slow", "heal", "lead")) {
             assertThat(run(order, "etcd3"))
                     .as(order)
-                    .isEqualTo(
-                            new CommandRun(
-                                    1,
-                                    "",
-                                    "e3fx: etcd3 is paused: let it go on with 'e3fx resume etcd3'\n"));
+                    .isEqualTo(new CommandRun(1, "", "e3fx: etcd3 is paused: let it go on with 'e3fx resume etcd3'\n"));
         }
         assertThat(run("add").err()).contains("only while all others serve: not etcd3");
 
@@ -108,13 +104,12 @@ class OrdersIT {
     void anIsolatedLeaderIsReplacedGoesStaleAndFollowsAgainWhenItIsHealed() throws Exception {
         String isolated = awaitLeader(names());
         awaitWritten(isolated, "/isolate", "before");
-        List<String> others = names().stream().filter(member -> !member.equals(isolated)).toList();
+        List<String> others =
+                names().stream().filter(member -> !member.equals(isolated)).toList();
 
-        assertThat(run("isolate", isolated, "--for", "5m").out())
-                .isEqualTo(isolated + " is isolated for 5m\n");
+        assertThat(run("isolate", isolated, "--for", "5m").out()).isEqualTo(isolated + " is isolated for 5m\n");
 
-        assertThat(run("ps").out())
-                .containsPattern(isolated + " .*Up.*, isolated for (5m|4m[0-9]+s) ");
+        assertThat(run("ps").out()).containsPattern(isolated + " .*Up.*, isolated for (5m|4m[0-9]+s) ");
         String leader = awaitLeader(others);
         awaitWritten(leader, "/isolate", "meanwhile");
         try (V2Client client = client(isolated)) {
@@ -122,8 +117,7 @@ class OrdersIT {
             assertGivesUp(() -> client.get("/isolate", ReadOption.QUORUM));
             assertGivesUp(() -> client.set("/isolate", "lost"));
         }
-        assertThat(run("status").out())
-                .contains("degraded, 2 of 3 members serve", "On purpose  " + isolated);
+        assertThat(run("status").out()).contains("degraded, 2 of 3 members serve", "On purpose  " + isolated);
 
         assertThat(run("heal", isolated).out()).isEqualTo(isolated + " is healed\n");
         awaitRead(isolated, "/isolate", "meanwhile");
@@ -133,8 +127,7 @@ class OrdersIT {
                 .doesNotContain("drop");
         assertThat(EVENTS)
                 .contains(
-                        new ClusterEvent.Isolated(isolated, Duration.ofMinutes(5)),
-                        new ClusterEvent.Healed(isolated));
+                        new ClusterEvent.Isolated(isolated, Duration.ofMinutes(5)), new ClusterEvent.Healed(isolated));
     }
 
     @Test
@@ -147,11 +140,9 @@ class OrdersIT {
         try (V2Client client = client(follower)) {
             long begun = System.nanoTime();
             client.set("/slow", "1");
-            assertThat(Duration.ofNanos(System.nanoTime() - begun))
-                    .isGreaterThanOrEqualTo(Duration.ofMillis(100));
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
         }
-        assertThat(run("ps").out())
-                .containsPattern(follower + " .*Up, slow by 100ms for 1m[0-9]+s ");
+        assertThat(run("ps").out()).containsPattern(follower + " .*Up, slow by 100ms for 1m[0-9]+s ");
         assertThat(run("ps", "--json").out())
                 .containsOnlyOnce("\"effect\":\"delay\",\"delayMillis\":100,\"peer\":null,");
         assertThat(run("heal").out()).isEqualTo("all members are healed\n");
@@ -171,11 +162,9 @@ class OrdersIT {
         awaitWritten("etcd2", "/wipe", "kept");
         String before = id("etcd2");
 
-        assertThat(run("wipe", "etcd2").err())
-                .contains("this deletes the data of the member etcd2");
+        assertThat(run("wipe", "etcd2").err()).contains("this deletes the data of the member etcd2");
         assertThat(run("wipe", "etcd2", "--yes"))
-                .isEqualTo(
-                        new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
+                .isEqualTo(new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
 
         assertThat(id("etcd2")).isNotEqualTo(before);
         awaitRead("etcd2", "/wipe", "kept");
@@ -217,8 +206,7 @@ class OrdersIT {
 
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err())
-                .isEqualTo(
-                        "e3fx: not now, for the others would be no healthy majority: 1 of 2 serve\n");
+                .isEqualTo("e3fx: not now, for the others would be no healthy majority: 1 of 2 serve\n");
         assertThat(names()).contains("etcd3");
     }
 
@@ -233,8 +221,7 @@ class OrdersIT {
     private static V2Client client(String member) {
         return new V2Client(
                 List.of(cluster.layout().member(member).endpoint()),
-                ClientLimits.defaults()
-                        .withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20)));
     }
 
     private static List<Member> members() throws Exception {
@@ -252,18 +239,15 @@ class OrdersIT {
     /** The one of these that says it leads and has its word taken. */
     private static String awaitLeader(List<String> members) throws Exception {
         List<String> found = new CopyOnWriteArrayList<>();
-        await(
-                "a leader among " + members,
-                PATIENCE,
-                () -> {
-                    found.clear();
-                    for (String member : members) {
-                        if (leads(member)) {
-                            found.add(member);
-                        }
-                    }
-                    return found.size() == 1;
-                });
+        await("a leader among " + members, PATIENCE, () -> {
+            found.clear();
+            for (String member : members) {
+                if (leads(member)) {
+                    found.add(member);
+                }
+            }
+            return found.size() == 1;
+        });
         return found.getFirst();
     }
 
@@ -288,32 +272,26 @@ class OrdersIT {
 
     private static void awaitWritten(String member, String key, String value) throws Exception {
         try (V2Client client = client(member)) {
-            await(
-                    key + " is written through " + member,
-                    PATIENCE,
-                    () -> {
-                        try {
-                            client.set(key, value);
-                            return true;
-                        } catch (EtcdException e) {
-                            return false;
-                        }
-                    });
+            await(key + " is written through " + member, PATIENCE, () -> {
+                try {
+                    client.set(key, value);
+                    return true;
+                } catch (EtcdException e) {
+                    return false;
+                }
+            });
         }
     }
 
     private static void awaitRead(String member, String key, String value) throws Exception {
         try (V2Client client = client(member)) {
-            await(
-                    key + " is read from " + member,
-                    PATIENCE,
-                    () -> {
-                        try {
-                            return client.get(key).value().value().equals(Optional.of(value));
-                        } catch (EtcdException e) {
-                            return false;
-                        }
-                    });
+            await(key + " is read from " + member, PATIENCE, () -> {
+                try {
+                    return client.get(key).value().value().equals(Optional.of(value));
+                } catch (EtcdException e) {
+                    return false;
+                }
+            });
         }
     }
 }

@@ -102,10 +102,9 @@ class SaveIT {
     }
 
     private String v3(Endpoint member, String method, String body) throws Exception {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(member + "/v3/kv/" + method))
-                        .POST(HttpRequest.BodyPublishers.ofString(body))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(member + "/v3/kv/" + method))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 

@@ -69,8 +69,7 @@ class SavedFileTest {
         Path inside = data.resolveSibling("saved");
         Files.write(inside, saved(2));
         ran = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", inside.toString());
-        assertThat(ran.err())
-                .isEqualTo("e3fx: " + inside + " is in the folder of this very cluster: move it\n");
+        assertThat(ran.err()).isEqualTo("e3fx: " + inside + " is in the folder of this very cluster: move it\n");
         assertThat(data).exists();
         assertThat(inside).exists();
     }
@@ -82,19 +81,20 @@ class SavedFileTest {
 
         CommandRun ran = CommandRun.of(home, "save", file.toString(), "demo");
         assertThat(ran)
-                .isEqualTo(
-                        new CommandRun(
-                                1,
-                                "",
-                                "e3fx: this deletes what is in "
-                                        + file
-                                        + ": say --yes, since there is no terminal to ask on\n"));
-        assertThat(CommandRun.onTerminal(home, "n\n", "save", file.toString(), "demo").err())
+                .isEqualTo(new CommandRun(
+                        1,
+                        "",
+                        "e3fx: this deletes what is in "
+                                + file
+                                + ": say --yes, since there is no terminal to ask on\n"));
+        assertThat(CommandRun.onTerminal(home, "n\n", "save", file.toString(), "demo")
+                        .err())
                 .contains("nothing was deleted");
         assertThat(file).hasContent("mine");
 
         for (Path place : new Path[] {home, home.resolve("nosuch").resolve("saved")}) {
-            assertThat(CommandRun.of(home, "save", "--yes", place.toString(), "demo").err())
+            assertThat(CommandRun.of(home, "save", "--yes", place.toString(), "demo")
+                            .err())
                     .isEqualTo("e3fx: " + place + " is no place for a file: name another\n");
         }
     }

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceManagerIT {
     private static final String VARIABLE = "NOTIFY_SOCKET";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aMemberTellsOnceThatItServes() throws Throwable {
@@ -55,18 +56,17 @@ class ServiceManagerIT {
         List<Integer> ports = ClusterFixture.freePorts(2);
         String client = "http://127.0.0.1:" + ports.getFirst();
         String peer = "http://127.0.0.1:" + ports.getLast();
-        List<String> command =
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-jar",
-                        NodeRuntime.find().nodeJar().toString(),
-                        "--data-dir=" + folder.resolve("data"),
-                        "--listen-client-urls=" + client,
-                        "--advertise-client-urls=" + client,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer);
+        List<String> command = List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-jar",
+                NodeRuntime.find().nodeJar().toString(),
+                "--data-dir=" + folder.resolve("data"),
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer);
         Path log = folder.resolve("log");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
@@ -75,13 +75,10 @@ class ServiceManagerIT {
             Process member = builder.start();
             try {
                 List<String> said = new ArrayList<>();
-                ClusterFixture.await(
-                        "its word",
-                        ClusterFixture.PATIENCE,
-                        () -> {
-                            said.add(next(socket));
-                            return !said.getLast().isEmpty() || !member.isAlive();
-                        });
+                ClusterFixture.await("its word", ClusterFixture.PATIENCE, () -> {
+                    said.add(next(socket));
+                    return !said.getLast().isEmpty() || !member.isAlive();
+                });
                 assertThat(said.getLast()).as(Files.readString(log)).isEqualTo("READY=1");
             } finally {
                 member.destroy();

@@ -54,10 +54,8 @@ class StartScriptTest {
         Path jdk = Files.createDirectories(folder.resolve("jdk/bin")).getParent();
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         executable(Files.createFile(jdk.resolve("bin/javac")));
-        executable(
-                Files.writeString(
-                        jdk.resolve("bin/java"),
-                        "#!/bin/sh\nprintf '%s\\n' \"locale: ${LC_ALL:-}\" \"$@\"\n"));
+        executable(Files.writeString(
+                jdk.resolve("bin/java"), "#!/bin/sh\nprintf '%s\\n' \"locale: ${LC_ALL:-}\" \"$@\"\n"));
         environment.put("JAVA_HOME", jdk.toString());
         environment.put("LC_ALL", "C.UTF-8");
     }
@@ -92,8 +90,7 @@ class StartScriptTest {
         Path installed = Files.createDirectories(folder.resolve("opt/e3fx/bin")).getParent();
         Path java = Files.createDirectories(installed.resolve("lib/runtime/bin"));
         Files.move(folder.resolve("jdk/bin/java"), java.resolve("java"));
-        Path command =
-                Files.copy(Path.of("../packaging/linux/e3fx"), installed.resolve("bin/e3fx"));
+        Path command = Files.copy(Path.of("../packaging/linux/e3fx"), installed.resolve("bin/e3fx"));
         Files.copy(Path.of("../packaging/start.sh"), installed.resolve("lib/start.sh"));
         Path link = Files.createSymbolicLink(folder.resolve("e3fx"), command);
 
@@ -128,10 +125,7 @@ class StartScriptTest {
         }
         String jars = "\n-cp\n%1$s/B.jar:%1$s/a.jar:%1$s/b.jar\n".formatted(app);
 
-        assertThat(run(script).out())
-                .contains(jars)
-                .doesNotContain("AOTCache")
-                .endsWith("\nio.e3fx.app.Main\n");
+        assertThat(run(script).out()).contains(jars).doesNotContain("AOTCache").endsWith("\nio.e3fx.app.Main\n");
 
         Path cache = Files.createFile(app.resolve("window.aot"));
 
@@ -180,10 +174,7 @@ class StartScriptTest {
         Files.createFile(ejected.resolve("ejected"));
         Path made = script.resolveSibling("packaging/target/e3fx/lib");
         Path maven = Files.createDirectories(folder.resolve("maven"));
-        executable(
-                Files.writeString(
-                        maven.resolve("mvn"),
-                        "#!/bin/sh\nmkdir -p \"$MADE\"/app \"$MADE\"/node\n"));
+        executable(Files.writeString(maven.resolve("mvn"), "#!/bin/sh\nmkdir -p \"$MADE\"/app \"$MADE\"/node\n"));
         environment.put("MADE", made.toString());
         environment.put("PATH", maven + ":" + System.getenv("PATH"));
         Files.setLastModifiedTime(
@@ -197,13 +188,11 @@ class StartScriptTest {
         assertThat(ejected).exists();
     }
 
-    private CommandRun run(Path program, String... arguments)
-            throws IOException, InterruptedException {
+    private CommandRun run(Path program, String... arguments) throws IOException, InterruptedException {
         Path err = folder.resolve("err");
-        ProcessBuilder builder =
-                new ProcessBuilder(program.toString())
-                        .directory(folder.toFile())
-                        .redirectError(err.toFile());
+        ProcessBuilder builder = new ProcessBuilder(program.toString())
+                .directory(folder.toFile())
+                .redirectError(err.toFile());
         builder.command().addAll(List.of(arguments));
         builder.environment().putAll(environment);
         Process process = builder.start();

@@ -43,20 +43,10 @@ class StoppedClusterTest {
         List<String> lines = ran.out().lines().toList();
         assertThat(lines).hasSize(5);
         assertThat(lines.getFirst().split(" {2,}"))
-                .containsExactly(
-                        "Name",
-                        "Command",
-                        "State",
-                        "Role",
-                        "Term",
-                        "Raft index",
-                        "Memory",
-                        "Uptime",
-                        "Ports");
+                .containsExactly("Name", "Command", "State", "Role", "Term", "Raft index", "Memory", "Uptime", "Ports");
         assertThat(lines.get(1)).matches("-+");
         assertThat(lines.get(2))
-                .matches(
-                        "etcd1 {3}node --name etcd1 \\.\\.\\. {3}Stopped {2,}\\d+ \\(clients\\), \\d+ \\(peers\\)");
+                .matches("etcd1 {3}node --name etcd1 \\.\\.\\. {3}Stopped {2,}\\d+ \\(clients\\), \\d+ \\(peers\\)");
     }
 
     @Test
@@ -64,15 +54,8 @@ class StoppedClusterTest {
         String listed = run("ps", "demo").out();
 
         assertThat(run("ps", "--cluster", "demo").out()).isEqualTo(listed);
-        assertThat(
-                        CommandRun.of(
-                                        Map.of(
-                                                "E3FX_HOME",
-                                                home.toString(),
-                                                "E3FX_CLUSTER",
-                                                "demo"),
-                                        "ps")
-                                .out())
+        assertThat(CommandRun.of(Map.of("E3FX_HOME", home.toString(), "E3FX_CLUSTER", "demo"), "ps")
+                        .out())
                 .isEqualTo(listed);
     }
 
@@ -83,17 +66,14 @@ class StoppedClusterTest {
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.out()).isEmpty();
         assertThat(ran.err())
-                .isEqualTo(
-                        "e3fx ps: two clusters are named, 'demo' and 'other': name one\nTry: e3fx ps --help\n");
+                .isEqualTo("e3fx ps: two clusters are named, 'demo' and 'other': name one\nTry: e3fx ps --help\n");
         assertThat(run("ps", "demo", "--cluster", "demo").status()).isZero();
     }
 
     @Test
     void aClusterThatIsNotThereIsALineWithTheNearest() {
         assertThat(run("ps", "dmo"))
-                .isEqualTo(
-                        new CommandRun(
-                                1, "", "e3fx: there is no cluster 'dmo': did you mean 'demo'?\n"));
+                .isEqualTo(new CommandRun(1, "", "e3fx: there is no cluster 'dmo': did you mean 'demo'?\n"));
         assertThat(run("down", "elsewhere").err())
                 .isEqualTo(
                         "e3fx: there is no cluster 'elsewhere': start it with 'e3fx up elsewhere'; 'e3fx ls' lists all"
@@ -119,10 +99,7 @@ class StoppedClusterTest {
 
         assertThat(run("down", "demo")).isEqualTo(new CommandRun(3, "", line));
         assertThat(run("env", "demo")).isEqualTo(new CommandRun(3, "", line));
-        for (String order :
-                List.of(
-                        "stop", "kill", "pause", "resume", "isolate", "slow", "heal", "wipe",
-                        "remove")) {
+        for (String order : List.of("stop", "kill", "pause", "resume", "isolate", "slow", "heal", "wipe", "remove")) {
             assertThat(run(order, "-c", "demo", "etcd1").status()).as(order).isEqualTo(3);
         }
         assertThat(run("add", "-c", "demo")).isEqualTo(new CommandRun(3, "", line));
@@ -135,26 +112,16 @@ class StoppedClusterTest {
     @Test
     void timesThatMakeNoSenseAreRefused() {
         assertThat(run("isolate", "-c", "demo", "etcd1", "--for", "soon").err())
-                .startsWith(
-                        "e3fx isolate: Invalid value for option '--for': 'soon' is no time: write it as 200ms,");
+                .startsWith("e3fx isolate: Invalid value for option '--for': 'soon' is no time: write it as 200ms,");
         assertThat(run("isolate", "-c", "demo", "etcd1", "--for", "61m"))
-                .isEqualTo(
-                        new CommandRun(
-                                2,
-                                "",
-                                "e3fx isolate: --for is 1ms to 1h\nTry: e3fx isolate --help\n"));
-        assertThat(run("slow", "-c", "demo", "etcd1", "--by", "0s").err())
-                .startsWith("e3fx slow: --by is 1ms to 1m\n");
+                .isEqualTo(new CommandRun(2, "", "e3fx isolate: --for is 1ms to 1h\nTry: e3fx isolate --help\n"));
+        assertThat(run("slow", "-c", "demo", "etcd1", "--by", "0s").err()).startsWith("e3fx slow: --by is 1ms to 1m\n");
     }
 
     @Test
     void anUnknownMemberIsALineWithTheNearest() {
         assertThat(run("start", "-c", "demo", "etdc2"))
-                .isEqualTo(
-                        new CommandRun(
-                                1,
-                                "",
-                                "e3fx: there is no member 'etdc2': did you mean 'etcd2'?\n"));
+                .isEqualTo(new CommandRun(1, "", "e3fx: there is no member 'etdc2': did you mean 'etcd2'?\n"));
         assertThat(run("logs", "-c", "demo", "leader").err())
                 .isEqualTo("e3fx: there is no member 'leader': there are etcd1, etcd2, etcd3\n");
         assertThat(run("eject", "-c", "demo", "etcd4").status()).isEqualTo(1);
@@ -208,9 +175,8 @@ class StoppedClusterTest {
 
     @Test
     void aPortThatIsTwiceInAFileIsADamageOfThatClusterAlone() throws Exception {
-        String members =
-                "{\"format\":1,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
-                        + "{\"name\":\"etcd2\",\"clientPort\":4001,\"peerPort\":4012}]}";
+        String members = "{\"format\":1,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
+                + "{\"name\":\"etcd2\",\"clientPort\":4001,\"peerPort\":4012}]}";
         Path other = Files.createDirectories(home.resolve("clusters").resolve("mended"));
         Files.writeString(other.resolve("cluster.json"), members);
 
@@ -238,9 +204,7 @@ class StoppedClusterTest {
                 "2026-01-01 10:00:00.001 INFO one\n2026-01-01 10:00:00.005 WARN five\n\tat Somewhere\n");
         Files.writeString(folder.resolve("etcd2.log"), "2026-01-01 10:00:00.003 INFO three\n");
 
-        assertThat(run("logs", "-c", "demo").out())
-                .isEqualTo(
-                        """
+        assertThat(run("logs", "-c", "demo").out()).isEqualTo("""
                         etcd1 | 2026-01-01 10:00:00.001 INFO one
                         etcd2 | 2026-01-01 10:00:00.003 INFO three
                         etcd1 | 2026-01-01 10:00:00.005 WARN five
@@ -258,12 +222,8 @@ class StoppedClusterTest {
         Map<String, String> plain = Map.of("E3FX_HOME", home.toString());
         Map<String, String> noColor = Map.of("E3FX_HOME", home.toString(), "NO_COLOR", "1");
         Map<String, String> dumb = Map.of("E3FX_HOME", home.toString(), "TERM", "dumb");
-        for (List<String> command :
-                List.of(
-                        List.of("ps", "demo"),
-                        List.of("ls"),
-                        List.of("status", "demo"),
-                        List.of("logs", "-c", "demo"))) {
+        for (List<String> command : List.of(
+                List.of("ps", "demo"), List.of("ls"), List.of("status", "demo"), List.of("logs", "-c", "demo"))) {
             String[] arguments = command.toArray(String[]::new);
             assertThat(CommandRun.onTerminal(plain, "", arguments).out()).contains("\033[");
             assertThat(CommandRun.onTerminal(noColor, "", arguments).out()).doesNotContain("\033");
@@ -281,8 +241,7 @@ class StoppedClusterTest {
         assertThat(refused.err())
                 .startsWith("e3fx: this deletes the data of the cluster 'demo' (")
                 .endsWith("): say --yes, since there is no terminal to ask on\n");
-        assertThat(CommandRun.onTerminal(home, "n\n", "reset", "demo").err())
-                .isEqualTo("e3fx: nothing was deleted\n");
+        assertThat(CommandRun.onTerminal(home, "n\n", "reset", "demo").err()).isEqualTo("e3fx: nothing was deleted\n");
         assertThat(data).exists();
 
         String before = run("ps", "demo").out();
@@ -299,15 +258,11 @@ class StoppedClusterTest {
     @Test
     void upRefusesWhatItCannotFound() throws Exception {
         assertThat(run("up", "-m", "4"))
-                .isEqualTo(
-                        new CommandRun(
-                                2,
-                                "",
-                                "e3fx up: a cluster has 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
+                .isEqualTo(new CommandRun(
+                        2, "", "e3fx up: a cluster has 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
         assertThat(run("up", "-p", "80").err()).contains("the base port of 3 members is 1024 to ");
         assertThat(run("up", "demo", "-m", "5").err()).contains("has 3 members");
-        assertThat(run("up", "demo", "--base-port", "4001").err())
-                .contains("has other ports, which stay");
+        assertThat(run("up", "demo", "--base-port", "4001").err()).contains("has other ports, which stay");
         assertThat(run("up", "demo", "--fresh").err()).contains("say --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
@@ -374,7 +329,8 @@ class StoppedClusterTest {
         CommandRun ran = run("doctor", "demo");
 
         assertThat(ran.out()).contains("java", "folder", "disk", "space", "open files");
-        assertThat(ran.out().lines().filter(line -> line.contains("free for etcd"))).hasSize(6);
+        assertThat(ran.out().lines().filter(line -> line.contains("free for etcd")))
+                .hasSize(6);
         assertThat(run("doctor", "demo", "--json").out())
                 .startsWith("[{\"check\":\"java\",\"verdict\":\"ok\",\"what\":\"Java ");
     }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UnderscoreHostTest {
     private static final String HOST = "project_etcd_1";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aMemberIsAskedByTheNameThatItAdvertises() throws Exception {
@@ -23,15 +24,14 @@ class UnderscoreHostTest {
             String port = ":" + member.endpoint().port();
             Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 " + HOST + "\n");
 
-            CommandRun run =
-                    CommandProcess.runWithin(
-                            List.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
-                            folder,
-                            "ctl",
-                            "-C",
-                            member.endpoint().toString(),
-                            "get",
-                            "/a");
+            CommandRun run = CommandProcess.runWithin(
+                    List.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
+                    folder,
+                    "ctl",
+                    "-C",
+                    member.endpoint().toString(),
+                    "get",
+                    "/a");
 
             assertThat(run.status()).as(run.out()).isZero();
             assertThat(run.out()).endsWith("b\n");
@@ -42,16 +42,12 @@ class UnderscoreHostTest {
     private static void answer(FakeMember.Asked asked, OutputStream out) throws IOException {
         boolean isMembers = asked.line().contains("/v2/members");
         String port = asked.header("Host").orElseThrow().replaceFirst(".*:", ":");
-        String members =
-                """
+        String members = """
                 {"members":[{"id":"1","name":"a","peerURLs":[],"clientURLs":["http://%s%s"]}]}
-                """
-                        .formatted(HOST, port);
-        String key =
-                """
+                """.formatted(HOST, port);
+        String key = """
                 {"action":"get","node":{"key":"/a","value":"b","modifiedIndex":1,"createdIndex":1}}
                 """;
-        FakeMember.write(
-                out, 200, "application/json", FakeMember.INDEXES, isMembers ? members : key);
+        FakeMember.write(out, 200, "application/json", FakeMember.INDEXES, isMembers ? members : key);
     }
 }

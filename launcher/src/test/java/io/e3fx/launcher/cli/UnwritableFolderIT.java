@@ -31,9 +31,7 @@ class UnwritableFolderIT {
     @BeforeEach
     void needsNamespaces() throws Exception {
         String probe = "mount -t tmpfs -o size=64k none " + "\"$1\"";
-        Process process =
-                new ProcessBuilder("unshare", "-Urm", "sh", "-c", probe, "sh", home.toString())
-                        .start();
+        Process process = new ProcessBuilder("unshare", "-Urm", "sh", "-c", probe, "sh", home.toString()).start();
         assumeThat(process.waitFor()).as("users may make namespaces here").isZero();
     }
 
@@ -66,9 +64,7 @@ class UnwritableFolderIT {
 
         for (String command : List.of("up", "reset", "down")) {
             String[] line =
-                    command.equals("reset")
-                            ? new String[] {"reset", "demo", "--yes"}
-                            : new String[] {command, "demo"};
+                    command.equals("reset") ? new String[] {"reset", "demo", "--yes"} : new String[] {command, "demo"};
             CommandRun ran = runOn(READ_ONLY, line);
             assertThat(ran.status()).as(ran.out()).isIn(1, 3);
             assertThat(ran.out()).startsWith("e3fx: ").hasLineCount(1);
@@ -83,7 +79,6 @@ class UnwritableFolderIT {
     }
 
     private CommandRun runOn(String disk, String... arguments) throws Exception {
-        return CommandProcess.runWithin(
-                List.of("unshare", "-Urm", "sh", "-c", disk, "sh"), home, arguments);
+        return CommandProcess.runWithin(List.of("unshare", "-Urm", "sh", "-c", disk, "sh"), home, arguments);
     }
 }

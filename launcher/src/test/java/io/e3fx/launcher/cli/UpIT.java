@@ -40,8 +40,7 @@ class UpIT {
     private static final String CLOCK = "\\d\\d:\\d\\d:\\d\\d  ";
     private static final Pattern STARTED = Pattern.compile("etcd\\d: started, process (\\d+)");
     private static final Pattern FOLLOWER = Pattern.compile("(etcd\\d) .*running, follower");
-    private static final Pattern CURL =
-            Pattern.compile("  curl -L (http://127\\.0\\.0\\.1:\\d+)(/\\S+)");
+    private static final Pattern CURL = Pattern.compile("  curl -L (http://127\\.0\\.0\\.1:\\d+)(/\\S+)");
 
     @TempDir(factory = AwkwardFolder.class)
     private Path home;
@@ -68,8 +67,7 @@ class UpIT {
     void itSaysHowToUseTheClusterAndStopsItWhenToldTo() throws Exception {
         awaitLine(SERVING);
         String said = Files.readString(output);
-        assertThat(said)
-                .contains("Member", "etcd1", "etcd2", "etcd3", "leader", "--initial-cluster");
+        assertThat(said).contains("Member", "etcd1", "etcd2", "etcd3", "leader", "--initial-cluster");
         assertThat(CURL.matcher(said).results()).hasSize(3);
         Matcher curl = CURL.matcher(said);
         assertThat(curl.find()).isTrue();
@@ -126,14 +124,8 @@ class UpIT {
 
         assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isEqualTo(1);
-        assertThat(
-                        new String(
-                                second.getInputStream().readAllBytes(),
-                                java.nio.charset.StandardCharsets.UTF_8))
-                .startsWith(
-                        "e3fx: this cluster runs already (process "
-                                + up.pid()
-                                + "): use it at http://127.0.0.1:")
+        assertThat(new String(second.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8))
+                .startsWith("e3fx: this cluster runs already (process " + up.pid() + "): use it at http://127.0.0.1:")
                 .hasLineCount(1);
     }
 
@@ -141,11 +133,10 @@ class UpIT {
     void theDeathOfAMemberAndANewLeaderAreOneLineEach() throws Exception {
         awaitLine(SERVING);
         int linesBefore = Files.readAllLines(output).size();
-        List<String> followers =
-                FOLLOWER.matcher(Files.readString(output))
-                        .results()
-                        .map(found -> found.group(1))
-                        .toList();
+        List<String> followers = FOLLOWER.matcher(Files.readString(output))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
         assertThat(followers).hasSize(2);
         String victim = followers.getFirst();
         String next = followers.getLast();
@@ -164,15 +155,15 @@ class UpIT {
 
     @ParameterizedTest
     @CsvSource({"INT, 130", "TERM, 143"})
-    void endedBeforeItServesItStopsTheMembersAndHasTheStatusOfTheSignal(String signal, int status)
-            throws Exception {
-        assumeThat(isIgnored(signal)).as("who runs the tests has " + signal + " ignored").isFalse();
+    void endedBeforeItServesItStopsTheMembersAndHasTheStatusOfTheSignal(String signal, int status) throws Exception {
+        assumeThat(isIgnored(signal))
+                .as("who runs the tests has " + signal + " ignored")
+                .isFalse();
         awaitLine(": started, process");
 
-        assertThat(
-                        new ProcessBuilder("kill", "-" + signal, Long.toString(up.pid()))
-                                .start()
-                                .waitFor())
+        assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(up.pid()))
+                        .start()
+                        .waitFor())
                 .isZero();
 
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
@@ -217,18 +208,20 @@ class UpIT {
     }
 
     private Process up() throws Exception {
-        return builder().redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        return builder()
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     private ProcessBuilder builder() {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.e3fx.launcher.cli.Main",
-                        "up");
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.e3fx.launcher.cli.Main",
+                "up");
         builder.environment().put("E3FX_HOME", home.toString());
         // Must not reach the members.
         builder.environment().put("ETCD_NAME", "other");
@@ -249,9 +242,7 @@ class UpIT {
     }
 
     private ProcessHandle process(String member) throws Exception {
-        Matcher started =
-                Pattern.compile(member + ": started, process (\\d+)")
-                        .matcher(Files.readString(output));
+        Matcher started = Pattern.compile(member + ": started, process (\\d+)").matcher(Files.readString(output));
         assertThat(started.find()).isTrue();
         return ProcessHandle.of(Long.parseLong(started.group(1))).orElseThrow();
     }
@@ -268,14 +259,11 @@ class UpIT {
     }
 
     private void awaitLine(String text) throws Exception {
-        ClusterFixture.await(
-                text + " in " + output,
-                PATIENCE,
-                () -> {
-                    String said = Files.readString(output);
-                    assertThat(up.isAlive()).as(said).isTrue();
-                    return said.contains(text);
-                });
+        ClusterFixture.await(text + " in " + output, PATIENCE, () -> {
+            String said = Files.readString(output);
+            assertThat(up.isAlive()).as(said).isTrue();
+            return said.contains(text);
+        });
     }
 
     private static void awaitGone(List<ProcessHandle> members) throws Exception {

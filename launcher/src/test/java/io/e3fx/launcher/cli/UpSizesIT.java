@@ -71,31 +71,24 @@ class UpSizesIT {
 
     @Test
     void membersHaveTheWhitelistAlsoLaterAndNoOptionsOfOtherPrograms() throws Exception {
-        List<String> others =
-                List.of(
-                        "env",
-                        "JAVA_TOOL_OPTIONS=-Dfor=others",
-                        "_JAVA_OPTIONS=-Dfor=others",
-                        "JDK_JAVA_OPTIONS=-Dfor=others");
-        CommandRun first =
-                CommandProcess.runWithin(
-                        others,
-                        home,
-                        "up",
-                        "demo",
-                        "--detach",
-                        "-m",
-                        "1",
-                        "-p",
-                        Integer.toString(ClusterFixture.freePorts(1).getFirst()),
-                        "--host-whitelist",
-                        "kv.test,db.test");
+        List<String> others = List.of(
+                "env", "JAVA_TOOL_OPTIONS=-Dfor=others", "_JAVA_OPTIONS=-Dfor=others", "JDK_JAVA_OPTIONS=-Dfor=others");
+        CommandRun first = CommandProcess.runWithin(
+                others,
+                home,
+                "up",
+                "demo",
+                "--detach",
+                "-m",
+                "1",
+                "-p",
+                Integer.toString(ClusterFixture.freePorts(1).getFirst()),
+                "--host-whitelist",
+                "kv.test,db.test");
         assertThat(first.status()).as(first.out()).isZero();
         String flag = "\"--host-whitelist\",\"kv.test,db.test\"";
         assertThat(run("ps", "demo", "--json").out()).contains(flag);
-        assertThat(run("logs", "-c", "demo").out())
-                .contains("starting")
-                .doesNotContain("for=others");
+        assertThat(run("logs", "-c", "demo").out()).contains("starting").doesNotContain("for=others");
         assertThat(run("down", "demo").status()).isZero();
 
         up();
@@ -131,9 +124,7 @@ class UpSizesIT {
     private String clusterId() throws Exception {
         URI members = URI.create(layout().endpoints().getFirst() + "/v2/members");
         try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(
-                            HttpRequest.newBuilder(members).build(),
-                            HttpResponse.BodyHandlers.discarding())
+            return http.send(HttpRequest.newBuilder(members).build(), HttpResponse.BodyHandlers.discarding())
                     .headers()
                     .firstValue("X-Etcd-Cluster-Id")
                     .orElseThrow();

@@ -20,14 +20,12 @@ class ClientOptionsTest {
 
     @Test
     void credentialsGoWithEachRequest() throws Exception {
-        ClientOptions options =
-                ClientOptions.defaults().withCredentials(new Credentials("ülrich", "a:b"));
+        ClientOptions options = ClientOptions.defaults().withCredentials(new Credentials("ülrich", "a:b"));
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = new V2Client(List.of(member.endpoint()), options)) {
             client.set("/k", "v");
 
-            assertThat(member.requests().getFirst().header("Authorization"))
-                    .contains("Basic w7xscmljaDphOmI=");
+            assertThat(member.requests().getFirst().header("Authorization")).contains("Basic w7xscmljaDphOmI=");
         }
     }
 
@@ -48,44 +46,36 @@ class ClientOptionsTest {
 
     @Test
     void aUserHasANameWithoutAColon() {
-        assertThatThrownBy(() -> new Credentials("", "x"))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new Credentials("a:b", "x"))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Credentials("", "x")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Credentials("a:b", "x")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void theListenerIsToldOfEachTry() throws Exception {
         List<String> told = new ArrayList<>();
-        ClientOptions options =
-                ClientOptions.defaults()
-                        .withListener((method, url, body) ->
-                                told.add(method + " " + url.getPath() + " " + body.orElse("-")));
+        ClientOptions options = ClientOptions.defaults()
+                .withListener((method, url, body) -> told.add(method + " " + url.getPath() + " " + body.orElse("-")));
         try (FakeMember member = FakeMember.json(200, SET);
-                V2Client client =
-                        new V2Client(List.of(Clients.nobody(), member.endpoint()), options)) {
+                V2Client client = new V2Client(List.of(Clients.nobody(), member.endpoint()), options)) {
             client.set("/k", "v w");
             client.get("/k");
         }
 
-        assertThat(told)
-                .containsExactly(
-                        "PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
+        assertThat(told).containsExactly("PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
     }
 
     @Test
     void theListenerIsToldHowEachTryEnded() throws Exception {
         List<Exchange> ended = new CopyOnWriteArrayList<>();
-        RequestListener listener =
-                new RequestListener() {
-                    @Override
-                    public void sending(String method, URI url, Optional<String> body) {}
+        RequestListener listener = new RequestListener() {
+            @Override
+            public void sending(String method, URI url, Optional<String> body) {}
 
-                    @Override
-                    public void ended(Exchange exchange) {
-                        ended.add(exchange);
-                    }
-                };
+            @Override
+            public void ended(Exchange exchange) {
+                ended.add(exchange);
+            }
+        };
         Endpoint nobody = Clients.nobody();
         ClientOptions options = ClientOptions.defaults().withListener(listener);
         try (FakeMember member = FakeMember.json(200, SET);
@@ -93,19 +83,16 @@ class ClientOptionsTest {
                 V2Client client = new V2Client(List.of(nobody, member.endpoint()), options);
                 V2Client other = new V2Client(List.of(cut.endpoint()), options)) {
             client.set("/k", "v w");
-            assertThatThrownBy(() -> other.set("/k", "v"))
-                    .isInstanceOf(OutcomeUnknownException.class);
+            assertThatThrownBy(() -> other.set("/k", "v")).isInstanceOf(OutcomeUnknownException.class);
         }
 
         assertThat(ended)
                 .extracting(e -> e.status().orElse(0), e -> e.body().orElseThrow())
-                .containsExactly(
-                        tuple(0, "value=v+w"), tuple(200, "value=v+w"), tuple(0, "value=v"));
+                .containsExactly(tuple(0, "value=v+w"), tuple(200, "value=v+w"), tuple(0, "value=v"));
         assertThat(ended.get(0).url().getPort()).isEqualTo(nobody.uri().getPort());
         assertThat(ended.get(0).problem()).isPresent();
         assertThat(ended.get(1).problem()).isEmpty();
         assertThat(ended.get(1).duration()).isPositive();
-        assertThat(ended.get(2).problem())
-                .hasValueSatisfying(p -> assertThat(p).contains("closed"));
+        assertThat(ended.get(2).problem()).hasValueSatisfying(p -> assertThat(p).contains("closed"));
     }
 }

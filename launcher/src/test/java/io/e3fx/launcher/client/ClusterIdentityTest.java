@@ -31,9 +31,8 @@ class ClusterIdentityTest {
     @BeforeEach
     void start() throws IOException {
         member = new FakeMember(this::answer);
-        client =
-                new V2Client(
-                        List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity));
+        client = new V2Client(
+                List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity));
     }
 
     @AfterEach
@@ -55,18 +54,11 @@ class ClusterIdentityTest {
     @Test
     void aReadGoesOnToAMemberOfTheSameCluster() throws Exception {
         client.get("/a");
-        try (FakeMember stranger =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out,
-                                        200,
-                                        "application/json",
-                                        "X-Etcd-Cluster-Id: bb\r\n",
-                                        "{}"));
-                V2Client both =
-                        new V2Client(
-                                List.of(stranger.endpoint(), member.endpoint()),
-                                ClientOptions.defaults().withCluster(identity))) {
+        try (FakeMember stranger = new FakeMember(
+                        (_, out) -> FakeMember.write(out, 200, "application/json", "X-Etcd-Cluster-Id: bb\r\n", "{}"));
+                V2Client both = new V2Client(
+                        List.of(stranger.endpoint(), member.endpoint()),
+                        ClientOptions.defaults().withCluster(identity))) {
             assertThat(both.get("/a").endpoint()).isEqualTo(member.endpoint());
         }
     }
@@ -101,8 +93,7 @@ class ClusterIdentityTest {
         client.set("/a", "1");
         identity.lost(member.endpoint());
         client.set("/a", "2");
-        assertThat(member.lines())
-                .containsExactly(CONFIRMATION, "PUT /v2/keys/a", CONFIRMATION, "PUT /v2/keys/a");
+        assertThat(member.lines()).containsExactly(CONFIRMATION, "PUT /v2/keys/a", CONFIRMATION, "PUT /v2/keys/a");
     }
 
     @Test
@@ -119,26 +110,22 @@ class ClusterIdentityTest {
     void whatOneClientHasHeardHoldsForAllOfTheConnection() throws Exception {
         client.get("/a");
         clusterId = "bb";
-        try (V2Client other =
-                new V2Client(
-                        List.of(member.endpoint()),
-                        ClientOptions.defaults().withCluster(identity))) {
+        try (V2Client other = new V2Client(
+                List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity))) {
             assertThatThrownBy(other::members).isInstanceOf(UnavailableException.class);
         }
     }
 
     private void answer(Asked asked, OutputStream out) throws IOException {
-        String headers =
-                "X-Etcd-Cluster-Id: " + clusterId + "\r\nX-Etcd-Index: " + etcdIndex + "\r\n";
+        String headers = "X-Etcd-Cluster-Id: " + clusterId + "\r\nX-Etcd-Index: " + etcdIndex + "\r\n";
         if (!asked.line().contains("quorum=true")) {
             String node = "{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":4,\"createdIndex\":4}";
             String body = "{\"action\":\"get\",\"node\":" + node + "}";
             FakeMember.write(out, 200, "application/json", headers, body);
         } else if (hasQuorum) {
-            String error =
-                    "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":"
-                            + etcdIndex
-                            + "}";
+            String error = "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":"
+                    + etcdIndex
+                    + "}";
             FakeMember.write(out, 404, "application/json", headers, error);
         } else {
             String error =
@@ -149,6 +136,9 @@ class ClusterIdentityTest {
     }
 
     private static Attempt.Kind failure(org.assertj.core.api.ThrowableAssert.ThrowingCallable ask) {
-        return catchThrowableOfType(UnavailableException.class, ask).attempts().getLast().kind();
+        return catchThrowableOfType(UnavailableException.class, ask)
+                .attempts()
+                .getLast()
+                .kind();
     }
 }

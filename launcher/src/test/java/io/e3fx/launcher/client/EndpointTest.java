@@ -40,8 +40,7 @@ class EndpointTest {
                 "http://a_b:x"
             })
     void whatIsNoClientUrlIsRefused(String typed) {
-        assertThatThrownBy(() -> Endpoint.parse(typed))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Endpoint.parse(typed)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
@@ -60,9 +59,7 @@ class EndpointTest {
 
     @Test
     void listsAreSplitAtCommas() {
-        assertThat(Endpoint.parseList("http://a:1, b:2,,http://a:1"))
-                .hasToString("[http://a:1, http://b:2]");
-        assertThatThrownBy(() -> Endpoint.parseList(","))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(Endpoint.parseList("http://a:1, b:2,,http://a:1")).hasToString("[http://a:1, http://b:2]");
+        assertThatThrownBy(() -> Endpoint.parseList(",")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -48,8 +48,7 @@ public final class FakeMember implements AutoCloseable {
 
     /** The headers of a keys answer. */
     public static final String INDEXES =
-            "X-Etcd-Cluster-Id: 8f2a2ec5c0087dcb\r\nX-Etcd-Index: 27\r\nX-Raft-Index: 31\r\n"
-                    + "X-Raft-Term: 4\r\n";
+            "X-Etcd-Cluster-Id: 8f2a2ec5c0087dcb\r\nX-Etcd-Index: 27\r\nX-Raft-Index: 31\r\n" + "X-Raft-Term: 4\r\n";
 
     private final ServerSocket server;
     private final Script script;
@@ -71,16 +70,15 @@ public final class FakeMember implements AutoCloseable {
     public static void write(OutputStream out, int status, String type, String headers, String body)
             throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        String head =
-                "HTTP/1.1 "
-                        + status
-                        + " Whatever\r\nContent-Type: "
-                        + type
-                        + "\r\n"
-                        + headers
-                        + "Content-Length: "
-                        + bytes.length
-                        + "\r\n\r\n";
+        String head = "HTTP/1.1 "
+                + status
+                + " Whatever\r\nContent-Type: "
+                + type
+                + "\r\n"
+                + headers
+                + "Content-Length: "
+                + bytes.length
+                + "\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
         out.write(bytes);
         out.flush();
@@ -88,10 +86,9 @@ public final class FakeMember implements AutoCloseable {
 
     /** Writes the head of an answer in chunks. */
     public static void begin(OutputStream out, String headers) throws IOException {
-        String head =
-                "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
-                        + headers
-                        + "Transfer-Encoding: chunked\r\n\r\n";
+        String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
+                + headers
+                + "Transfer-Encoding: chunked\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
         out.flush();
     }
@@ -116,7 +113,9 @@ public final class FakeMember implements AutoCloseable {
 
     /** The request lines so far, without the HTTP version. */
     public List<String> lines() {
-        return requests.stream().map(asked -> asked.line().replace(" HTTP/1.1", "")).toList();
+        return requests.stream()
+                .map(asked -> asked.line().replace(" HTTP/1.1", ""))
+                .toList();
     }
 
     /** How many connections were made so far. */
@@ -158,12 +157,9 @@ public final class FakeMember implements AutoCloseable {
                     headers.add(header);
                 }
                 Asked head = new Asked(line, headers, "");
-                int length = head.header("Content-Length").map(Integer::parseInt).orElse(0);
-                Asked asked =
-                        new Asked(
-                                line,
-                                headers,
-                                new String(in.readNBytes(length), StandardCharsets.UTF_8));
+                int length =
+                        head.header("Content-Length").map(Integer::parseInt).orElse(0);
+                Asked asked = new Asked(line, headers, new String(in.readNBytes(length), StandardCharsets.UTF_8));
                 requests.add(asked);
                 script.answer(asked, socket.getOutputStream());
             }

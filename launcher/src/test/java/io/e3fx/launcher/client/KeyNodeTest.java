@@ -18,16 +18,15 @@ class KeyNodeTest {
     @NullSource
     @ValueSource(longs = {1, 0, -2})
     void aKeyThatIsAboutToExpireHasOneSecondLeft(@Nullable Long ttlSeconds) {
-        KeyNode node =
-                new KeyNode(
-                        "/a",
-                        Optional.of("v"),
-                        false,
-                        Optional.of(Instant.EPOCH),
-                        Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),
-                        List.of(),
-                        1,
-                        1);
+        KeyNode node = new KeyNode(
+                "/a",
+                Optional.of("v"),
+                false,
+                Optional.of(Instant.EPOCH),
+                Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),
+                List.of(),
+                1,
+                1);
         assertThat(node.sameTtl()).isEqualTo(new Ttl.Seconds(1));
     }
 }

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteRuleTest {
 
-    private static final ClientOptions READ_ONLY =
-            ClientOptions.defaults().withWriting(() -> false);
+    private static final ClientOptions READ_ONLY = ClientOptions.defaults().withWriting(() -> false);
 
     private final Queue<String> received = new ConcurrentLinkedQueue<>();
     private HttpServer server;
@@ -32,13 +31,11 @@ class WriteRuleTest {
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    received.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-                    exchange.sendResponseHeaders(200, -1);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            received.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
         server.start();
         endpoints = Endpoint.parseList("http://127.0.0.1:" + server.getAddress().getPort());
     }
@@ -57,7 +54,8 @@ class WriteRuleTest {
                 assertThatThrownBy(() -> client.write(write))
                         .isInstanceOfSatisfying(
                                 RefusedException.class,
-                                e -> assertThat(e.error().is(ErrorCode.READ_ONLY)).isTrue());
+                                e -> assertThat(e.error().is(ErrorCode.READ_ONLY))
+                                        .isTrue());
             }
         }
         assertThat(received).isEmpty();
@@ -74,13 +72,9 @@ class WriteRuleTest {
         "HEAD, /v2/keys, true",
         "GET, /version, true"
     })
-    void aRequestAsItIsGoesOutOnlyIfItReads(String method, String target, boolean isRead)
-            throws Exception {
+    void aRequestAsItIsGoesOutOnlyIfItReads(String method, String target, boolean isRead) throws Exception {
         RawRequest request =
-                RawRequest.parse(
-                        method,
-                        target,
-                        method.equals("POST") ? Optional.of("{}") : Optional.empty());
+                RawRequest.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
         try (V2Client client = new V2Client(endpoints, READ_ONLY)) {
             if (isRead) {
                 assertThat(client.send(request).status()).isEqualTo(200);

@@ -56,7 +56,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JetcdIT {
     private static final long TTL_SECONDS = 2;
 
-    @TempDir private static Path temporary;
+    @TempDir
+    private static Path temporary;
 
     private static LocalCluster cluster;
 
@@ -90,16 +91,17 @@ class JetcdIT {
         KV keys = client.getKVClient();
         long first = done(keys.put(bytes("kv/a"), bytes("1"))).getHeader().getRevision();
         PutOption withPrevious = PutOption.builder().withPrevKV().build();
-        assertThat(done(keys.put(bytes("kv/a"), bytes("2"), withPrevious)).getPrevKv().getValue())
+        assertThat(done(keys.put(bytes("kv/a"), bytes("2"), withPrevious))
+                        .getPrevKv()
+                        .getValue())
                 .isEqualTo(bytes("1"));
         done(keys.put(bytes("kv/b"), bytes("3")));
 
-        GetOption all =
-                GetOption.builder()
-                        .isPrefix(true)
-                        .withSortField(GetOption.SortTarget.KEY)
-                        .withSortOrder(GetOption.SortOrder.DESCEND)
-                        .build();
+        GetOption all = GetOption.builder()
+                .isPrefix(true)
+                .withSortField(GetOption.SortTarget.KEY)
+                .withSortOrder(GetOption.SortOrder.DESCEND)
+                .build();
         assertThat(done(keys.get(bytes("kv/"), all)).getKvs())
                 .extracting(KeyValue::getValue)
                 .containsExactly(bytes("3"), bytes("2"));
@@ -126,12 +128,11 @@ class JetcdIT {
 
     private static TxnResponse replace(KV keys, String expected, String value) throws Exception {
         ByteSequence key = bytes("kv/a");
-        return done(
-                keys.txn()
-                        .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.value(bytes(expected))))
-                        .Then(Op.put(key, bytes(value), PutOption.DEFAULT))
-                        .Else(Op.get(key, GetOption.DEFAULT))
-                        .commit());
+        return done(keys.txn()
+                .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.value(bytes(expected))))
+                .Then(Op.put(key, bytes(value), PutOption.DEFAULT))
+                .Else(Op.get(key, GetOption.DEFAULT))
+                .commit());
     }
 
     /** One watcher asks each member alone, so also the leader until it is back, and one asks all of them. */
@@ -163,15 +164,18 @@ class JetcdIT {
 
     private static Queue<String> watch(Client watching, Client other) throws Exception {
         Queue<String> seen = new ConcurrentLinkedQueue<>();
-        long revision = done(other.getKVClient().get(bytes("watched/"))).getHeader().getRevision();
+        long revision =
+                done(other.getKVClient().get(bytes("watched/"))).getHeader().getRevision();
         watching.getWatchClient()
                 .watch(
                         bytes("watched/"),
-                        WatchOption.builder().isPrefix(true).withRevision(revision + 1).build(),
-                        answer ->
-                                answer.getEvents()
-                                        .forEach(event ->
-                                                seen.add(event.getKeyValue().getKey().toString())));
+                        WatchOption.builder()
+                                .isPrefix(true)
+                                .withRevision(revision + 1)
+                                .build(),
+                        answer -> answer.getEvents()
+                                .forEach(event ->
+                                        seen.add(event.getKeyValue().getKey().toString())));
         return seen;
     }
 
@@ -179,27 +183,24 @@ class JetcdIT {
     private static void write(Client client, int from, int to) throws Exception {
         for (int i = from; i < to; i++) {
             ByteSequence key = bytes("watched/" + i);
-            await(
-                    key + " is written",
-                    PATIENCE,
-                    () -> {
-                        try {
-                            done(
-                                    client.getKVClient()
-                                            .txn()
-                                            .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.version(0)))
-                                            .Then(Op.put(key, key, PutOption.DEFAULT))
-                                            .commit());
-                            return true;
-                        } catch (ExecutionException e) {
-                            return false;
-                        }
-                    });
+            await(key + " is written", PATIENCE, () -> {
+                try {
+                    done(client.getKVClient()
+                            .txn()
+                            .If(new Cmp(key, Cmp.Op.EQUAL, CmpTarget.version(0)))
+                            .Then(Op.put(key, key, PutOption.DEFAULT))
+                            .commit());
+                    return true;
+                } catch (ExecutionException e) {
+                    return false;
+                }
+            });
         }
     }
 
     private static void awaitKeys(List<Queue<String>> seen, int count) throws Exception {
-        List<String> expected = IntStream.range(0, count).mapToObj(i -> "watched/" + i).toList();
+        List<String> expected =
+                IntStream.range(0, count).mapToObj(i -> "watched/" + i).toList();
         for (Queue<String> keys : seen) {
             await("all events", PATIENCE, () -> keys.size() >= count);
             assertThat(keys).containsExactlyElementsOf(expected);
@@ -210,9 +211,8 @@ class JetcdIT {
     void aLeaseLivesAsLongAsItIsRenewedAndTakesItsKeysAlong() throws Exception {
         long lease = grant(client, TTL_SECONDS);
         ByteSequence key = bytes("leased");
-        done(
-                client.getKVClient()
-                        .put(key, bytes("1"), PutOption.builder().withLeaseId(lease).build()));
+        done(client.getKVClient()
+                .put(key, bytes("1"), PutOption.builder().withLeaseId(lease).build()));
         CompletableFuture<Long> end = new CompletableFuture<>();
         client.getWatchClient()
                 .watch(
@@ -220,19 +220,17 @@ class JetcdIT {
                         WatchOption.builder().withNoPut(true).build(),
                         answer -> answer.getEvents().forEach(_ -> end.complete(System.nanoTime())));
         Queue<Long> renewals = new ConcurrentLinkedQueue<>();
-        try (CloseableClient _ =
-                client.getLeaseClient()
-                        .keepAlive(
-                                lease,
-                                Observers.observer((LeaseKeepAliveResponse answer) ->
-                                        renewals.add(answer.getTTL())))) {
+        try (CloseableClient _ = client.getLeaseClient()
+                .keepAlive(
+                        lease, Observers.observer((LeaseKeepAliveResponse answer) -> renewals.add(answer.getTTL())))) {
             // It renews three times in each time to live.
             await("it is renewed", PATIENCE, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);
             assertThat(end).isNotDone();
         }
         done(end);
-        assertThat(done(client.getLeaseClient().timeToLive(lease, LeaseOption.DEFAULT)).getTTL())
+        assertThat(done(client.getLeaseClient().timeToLive(lease, LeaseOption.DEFAULT))
+                        .getTTL())
                 .isEqualTo(-1);
         assertThat(done(client.getKVClient().get(key)).getKvs()).isEmpty();
     }
@@ -242,12 +240,12 @@ class JetcdIT {
         ByteSequence name = bytes("lock");
         try (Client second = connect(members().subList(1, 2));
                 Client third = connect(members().subList(2, 3))) {
-            ByteSequence held = done(client.getLockClient().lock(name, grant(client, 60))).getKey();
+            ByteSequence held =
+                    done(client.getLockClient().lock(name, grant(client, 60))).getKey();
             long lease = grant(second, 60);
             CompletableFuture<LockResponse> next = second.getLockClient().lock(name, lease);
             awaitLine(name, 2);
-            CompletableFuture<LockResponse> last =
-                    third.getLockClient().lock(name, grant(third, 60));
+            CompletableFuture<LockResponse> last = third.getLockClient().lock(name, grant(third, 60));
             awaitLine(name, 3);
             assertThat(next).isNotDone();
 
@@ -269,8 +267,8 @@ class JetcdIT {
                 Client third = connect(members().subList(2, 3))) {
             third.getElectionClient().observe(name, observer(observed));
             Election election = client.getElectionClient();
-            LeaderKey leader =
-                    done(election.campaign(name, grant(client, 60), bytes("first"))).getLeader();
+            LeaderKey leader = done(election.campaign(name, grant(client, 60), bytes("first")))
+                    .getLeader();
             await("it is observed", PATIENCE, () -> observed.contains("first"));
             CompletableFuture<CampaignResponse> next =
                     second.getElectionClient().campaign(name, grant(second, 60), bytes("second"));
@@ -305,13 +303,14 @@ class JetcdIT {
     }
 
     private void awaitLine(ByteSequence name, int length) throws Exception {
-        GetOption waiting = GetOption.builder().isPrefix(true).withCountOnly(true).build();
+        GetOption waiting =
+                GetOption.builder().isPrefix(true).withCountOnly(true).build();
         await(
                 length + " stand in line",
                 PATIENCE,
-                () ->
-                        done(client.getKVClient().get(name.concat(bytes("/")), waiting)).getCount()
-                                == length);
+                () -> done(client.getKVClient().get(name.concat(bytes("/")), waiting))
+                                .getCount()
+                        == length);
     }
 
     private static long grant(Client client, long ttlSeconds) throws Exception {
@@ -320,8 +319,8 @@ class JetcdIT {
 
     private MemberLayout leader() throws Exception {
         for (MemberLayout member : members()) {
-            StatusResponse status =
-                    done(client.getMaintenanceClient().statusMember(member.endpoint().toString()));
+            StatusResponse status = done(
+                    client.getMaintenanceClient().statusMember(member.endpoint().toString()));
             if (status.getLeader() == status.getHeader().getMemberId()) {
                 return member;
             }
@@ -335,10 +334,9 @@ class JetcdIT {
 
     private static Client connect(List<MemberLayout> members) {
         return Client.builder()
-                .endpoints(
-                        members.stream()
-                                .map(member -> member.endpoint().toString())
-                                .toArray(String[]::new))
+                .endpoints(members.stream()
+                        .map(member -> member.endpoint().toString())
+                        .toArray(String[]::new))
                 .build();
     }
 

@@ -47,7 +47,9 @@ class PatroniIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
+
     private int rows;
 
     /** Everything that runs. */
@@ -60,54 +62,44 @@ class PatroniIT {
 
     @Test
     void aPairKeepsItsLeaderWhenOursIsKilledAndFailsOverWhenItsOwnIs() throws Exception {
-        withPair(
-                "etcd",
-                scene -> {
-                    assertThat(lease(scene.client()).value()).contains(scene.one().name());
-                    keepsItsLeaderWhileOursIsKilled(scene);
-                    failsOverWhenItsLeaderIsKilled(scene);
-                    assertThat(lease(scene.client()).value()).contains(scene.two().name());
-                    takesTheOldLeaderBackAsAReplica(scene);
-                });
+        withPair("etcd", scene -> {
+            assertThat(lease(scene.client()).value()).contains(scene.one().name());
+            keepsItsLeaderWhileOursIsKilled(scene);
+            failsOverWhenItsLeaderIsKilled(scene);
+            assertThat(lease(scene.client()).value()).contains(scene.two().name());
+            takesTheOldLeaderBackAsAReplica(scene);
+        });
     }
 
     /** In an idle pair the expiry of the primary's lease is the last watch event, so the replica must get it at once. */
     @Test
     void anIdlePairFailsOverWithTheV3Api() throws Exception {
-        withPair(
-                "etcd3",
-                scene -> {
-                    awaitIdle(scene);
-                    failsOverWhenItsLeaderIsKilled(scene);
-                    takesTheOldLeaderBackAsAReplica(scene);
-                });
+        withPair("etcd3", scene -> {
+            awaitIdle(scene);
+            failsOverWhenItsLeaderIsKilled(scene);
+            takesTheOldLeaderBackAsAReplica(scene);
+        });
     }
 
     /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
     private void awaitIdle(Scene scene) throws Exception {
         Map<List<String>, Long> firstSeenNanos = new HashMap<>();
-        JsonObject all =
-                JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
+        JsonObject all = JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
         try (var v3 = new GatewayClient(scene.cluster().endpoints(), ClientOptions.defaults())) {
-            took(
-                    "idle",
-                    ClusterFixture.PATIENCE,
-                    () -> {
-                        List<String> values =
-                                v3.ask("kv/range", all).objects("kvs").stream()
-                                        .map(pair -> pair.text("value"))
-                                        .toList();
-                        long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
-                        return System.nanoTime() - since > IDLE.toNanos();
-                    });
+            took("idle", ClusterFixture.PATIENCE, () -> {
+                List<String> values = v3.ask("kv/range", all).objects("kvs").stream()
+                        .map(pair -> pair.text("value"))
+                        .toList();
+                long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
+                return System.nanoTime() - since > IDLE.toNanos();
+            });
         }
     }
 
     /** {@code section} is Patroni's name for the API in its configuration. */
     private void withPair(String section, Scenario scenario) throws Exception {
         assumeThat(PatroniNode.isInstalled())
-                .as(
-                        "Patroni and PostgreSQL are not installed; Debian has them in patroni, postgresql")
+                .as("Patroni and PostgreSQL are not installed; Debian has them in patroni, postgresql")
                 .isTrue();
         Unprivileged user = Unprivileged.here();
         Path folder = ClusterFixture.prepare(temporary.resolve("members"));
@@ -115,19 +107,9 @@ class PatroniIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {});
                 V2Client client = new V2Client(cluster.layout().endpoints());
                 PatroniNode one =
-                        node(
-                                "pg1",
-                                section,
-                                user,
-                                cluster,
-                                new PatroniNode.Ports(ports.get(0), ports.get(1)));
+                        node("pg1", section, user, cluster, new PatroniNode.Ports(ports.get(0), ports.get(1)));
                 PatroniNode two =
-                        node(
-                                "pg2",
-                                section,
-                                user,
-                                cluster,
-                                new PatroniNode.Ports(ports.get(2), ports.get(3)))) {
+                        node("pg2", section, user, cluster, new PatroniNode.Ports(ports.get(2), ports.get(3)))) {
             cluster.start();
             cluster.awaitReady(ClusterFixture.PATIENCE);
             Scene scene = new Scene(cluster, client, one, two);
@@ -155,28 +137,22 @@ class PatroniIT {
     private void keepsItsLeaderWhileOursIsKilled(Scene scene) throws Exception {
         String victim = ourLeader(scene.client()).orElseThrow();
         scene.cluster().kill(victim);
-        took(
-                "our next leader",
-                ClusterFixture.PATIENCE,
-                () -> {
-                    write(scene.one());
-                    return ourLeader(scene.client())
-                            .filter(name -> !name.equals(victim))
-                            .isPresent();
-                });
+        took("our next leader", ClusterFixture.PATIENCE, () -> {
+            write(scene.one());
+            return ourLeader(scene.client())
+                    .filter(name -> !name.equals(victim))
+                    .isPresent();
+        });
         for (int renewal = 1; renewal <= RENEWALS; renewal++) {
             long before = lease(scene.client()).modifiedIndex();
-            took(
-                    "renewal " + renewal + " of the lease",
-                    FAILOVER_DEADLINE,
-                    () -> {
-                        write(scene.one());
-                        scene.one()
-                                .status()
-                                .ifPresent(status ->
-                                        assertThat(status.isLeader()).as("pg1 leads").isTrue());
-                        return lease(scene.client()).modifiedIndex() > before;
-                    });
+            took("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
+                write(scene.one());
+                scene.one()
+                        .status()
+                        .ifPresent(status ->
+                                assertThat(status.isLeader()).as("pg1 leads").isTrue());
+                return lease(scene.client()).modifiedIndex() > before;
+            });
         }
         awaitAllRowsOn(scene.two());
         assertThat(leads(scene.one(), 1)).as("pg1 leads in timeline 1").isTrue();
@@ -199,13 +175,11 @@ class PatroniIT {
         took(
                 "old leader is a replica",
                 ClusterFixture.PATIENCE,
-                () ->
-                        scene.one()
-                                        .status()
-                                        .filter(status ->
-                                                status.isReplica() && status.timeline() == 2)
-                                        .isPresent()
-                                && streams(scene.two(), scene.one()));
+                () -> scene.one()
+                                .status()
+                                .filter(status -> status.isReplica() && status.timeline() == 2)
+                                .isPresent()
+                        && streams(scene.two(), scene.one()));
         write(scene.two());
         awaitAllRowsOn(scene.one());
         awaitAllRowsOn(scene.two());
@@ -213,11 +187,7 @@ class PatroniIT {
     }
 
     private PatroniNode node(
-            String name,
-            String section,
-            Unprivileged user,
-            LocalCluster cluster,
-            PatroniNode.Ports ports)
+            String name, String section, Unprivileged user, LocalCluster cluster, PatroniNode.Ports ports)
             throws IOException {
         Path folder = user.makeFolder(temporary.resolve(name));
         return new PatroniNode(
@@ -230,8 +200,7 @@ class PatroniIT {
                 .isPresent();
     }
 
-    private static boolean streams(PatroniNode leader, PatroniNode replica)
-            throws InterruptedException {
+    private static boolean streams(PatroniNode leader, PatroniNode replica) throws InterruptedException {
         return leader.status()
                 .filter(status -> status.replicas().contains(replica.name()))
                 .isPresent();
@@ -258,9 +227,7 @@ class PatroniIT {
 
     private void awaitAllRowsOn(PatroniNode node) throws Exception {
         ClusterFixture.await(
-                node.name() + " has all " + rows + " rows",
-                ClusterFixture.PATIENCE,
-                () -> hasAllRows(node));
+                node.name() + " has all " + rows + " rows", ClusterFixture.PATIENCE, () -> hasAllRows(node));
     }
 
     private boolean hasAllRows(PatroniNode node) throws InterruptedException {
@@ -273,8 +240,7 @@ class PatroniIT {
     }
 
     /** Waits until it is true, and prints how long that was. */
-    private void took(String what, Duration deadline, Callable<Boolean> condition)
-            throws Exception {
+    private void took(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         ClusterFixture.await(what, deadline, condition);
         long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
@@ -290,10 +256,7 @@ class PatroniIT {
                     .append(": ")
                     .append(scene.cluster().status(member.name()))
                     .append('\n')
-                    .append(
-                            String.join(
-                                    "\n",
-                                    lines.subList(Math.max(0, lines.size() - 10), lines.size())))
+                    .append(String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size())))
                     .append('\n');
         }
         return report + scene.one().lastLogLines() + scene.two().lastLogLines();

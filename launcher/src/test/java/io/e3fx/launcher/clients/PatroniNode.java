@@ -96,11 +96,11 @@ final class PatroniNode implements AutoCloseable {
     }
 
     void start() throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(user.command(List.of(PATRONI, configuration().toString())))
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        ProcessBuilder builder = new ProcessBuilder(
+                        user.command(List.of(PATRONI, configuration().toString())))
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         forgetSettings(builder);
         patroni = Optional.of(builder.start());
     }
@@ -129,10 +129,9 @@ final class PatroniNode implements AutoCloseable {
 
     /** What its Patroni says now; absent when it can't be asked or its server does not run. */
     Optional<Status> status() throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.rest() + "/patroni"))
-                        .timeout(Duration.ofSeconds(5))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.rest() + "/patroni"))
+                .timeout(Duration.ofSeconds(5))
+                .build();
         try {
             String answer = http.send(request, BodyHandlers.ofString()).body();
             Matcher role = ROLE.matcher(answer);
@@ -141,12 +140,8 @@ final class PatroniNode implements AutoCloseable {
                 return Optional.empty();
             }
             Set<String> replicas =
-                    REPLICA.matcher(answer)
-                            .results()
-                            .map(hit -> hit.group(1))
-                            .collect(Collectors.toSet());
-            return Optional.of(
-                    new Status(role.group(1), Integer.parseInt(timeline.group(1)), replicas));
+                    REPLICA.matcher(answer).results().map(hit -> hit.group(1)).collect(Collectors.toSet());
+            return Optional.of(new Status(role.group(1), Integer.parseInt(timeline.group(1)), replicas));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -158,19 +153,18 @@ final class PatroniNode implements AutoCloseable {
      * @throws IOException with the server's words when it fails
      */
     String sql(String statement) throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                servers().orElseThrow().resolve("psql").toString(),
-                                "--no-psqlrc",
-                                "--quiet",
-                                "--tuples-only",
-                                "--no-align",
-                                "--host=127.0.0.1",
-                                "--port=" + ports.postgres(),
-                                "--username=postgres",
-                                "--command=" + statement,
-                                "postgres")
-                        .redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(
+                        servers().orElseThrow().resolve("psql").toString(),
+                        "--no-psqlrc",
+                        "--quiet",
+                        "--tuples-only",
+                        "--no-align",
+                        "--host=127.0.0.1",
+                        "--port=" + ports.postgres(),
+                        "--username=postgres",
+                        "--command=" + statement,
+                        "postgres")
+                .redirectErrorStream(true);
         forgetSettings(builder);
         builder.environment().put("PGCONNECT_TIMEOUT", "5");
         Process process = builder.start();
@@ -250,9 +244,8 @@ final class PatroniNode implements AutoCloseable {
             return versions.map(version -> version.resolve("bin"))
                     .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
                     .filter(bin -> Files.isExecutable(bin.resolve("psql")))
-                    .max(
-                            Comparator.comparingInt(bin ->
-                                    Integer.parseInt(bin.getParent().getFileName().toString())));
+                    .max(Comparator.comparingInt(bin ->
+                            Integer.parseInt(bin.getParent().getFileName().toString())));
         }
     }
 
@@ -266,10 +259,9 @@ final class PatroniNode implements AutoCloseable {
 
     /** Patroni's own defaults but for times, which are shorter: a lease of 20 s is the shortest that it takes. */
     private String configured(String section, List<Endpoint> etcd) throws IOException {
-        String hosts =
-                etcd.stream()
-                        .map(endpoint -> '"' + endpoint.uri().getAuthority() + '"')
-                        .collect(Collectors.joining(", "));
+        String hosts = etcd.stream()
+                .map(endpoint -> '"' + endpoint.uri().getAuthority() + '"')
+                .collect(Collectors.joining(", "));
         return """
         scope: pair
         name: %1$s
@@ -291,8 +283,7 @@ final class PatroniNode implements AutoCloseable {
           pgpass: "%7$s"
           authentication: {superuser: {username: postgres}, replication: {username: replicator}}
           parameters: {unix_socket_directories: "", shared_buffers: 16MB}
-        """
-                .formatted(
+        """.formatted(
                         name,
                         ports.rest(),
                         ports.postgres(),

@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PythonEtcdIT {
     private static final String PYTHON = "/usr/bin/python3";
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     @ParameterizedTest
     @ValueSource(strings = {"etcd", "etcd3"})
-    void theLibraryForPythonSeesNoDifferenceBetweenOursAndTheRealOne(String library)
-            throws Exception {
+    void theLibraryForPythonSeesNoDifferenceBetweenOursAndTheRealOne(String library) throws Exception {
         assumeThat(isInstalled(library))
                 .as("%s is not installed; Debian has it in python3-%s", library, library)
                 .isTrue();
@@ -50,11 +50,7 @@ class PythonEtcdIT {
                 ours.awaitReady(ClusterFixture.PATIENCE);
                 Path script = script("python_" + library + ".py");
                 try (Run onReal = Run.of(script, real.endpoints(), temporary.resolve("real.txt"));
-                        Run onOurs =
-                                Run.of(
-                                        script,
-                                        ours.layout().endpoints(),
-                                        temporary.resolve("ours.txt"))) {
+                        Run onOurs = Run.of(script, ours.layout().endpoints(), temporary.resolve("ours.txt"))) {
                     List<String> expected = onReal.lines();
                     assertThat(expected).as("played to its end on etcd").endsWith("== end");
                     assertThat(onOurs.lines()).isEqualTo(expected);
@@ -65,11 +61,10 @@ class PythonEtcdIT {
 
     private static boolean isInstalled(String library) throws InterruptedException {
         try {
-            Process importing =
-                    new ProcessBuilder(PYTHON, "-c", "import " + library)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process importing = new ProcessBuilder(PYTHON, "-c", "import " + library)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return importing.waitFor() == 0;
         } catch (IOException e) {
             return false;
@@ -91,9 +86,7 @@ class PythonEtcdIT {
             List<String> command = new ArrayList<>(List.of(PYTHON, script.toString()));
             endpoints.forEach(endpoint -> command.add(endpoint.toString()));
             ProcessBuilder builder =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile());
+                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().put("PYTHONIOENCODING", "utf-8");
             builder.environment().put("PYTHONUNBUFFERED", "1");
             return new Run(builder.start(), output);

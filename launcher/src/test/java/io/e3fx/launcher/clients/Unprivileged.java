@@ -29,8 +29,7 @@ record Unprivileged(Optional<String> user) {
      */
     List<String> command(List<String> command) {
         List<String> all = new ArrayList<>(List.of("setpriv", "--pdeathsig=TERM"));
-        user.ifPresent(
-                name -> all.addAll(List.of("--reuid=" + name, "--regid=" + name, "--init-groups")));
+        user.ifPresent(name -> all.addAll(List.of("--reuid=" + name, "--regid=" + name, "--init-groups")));
         all.addAll(command);
         return all;
     }
@@ -41,12 +40,9 @@ record Unprivileged(Optional<String> user) {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         if (user.isPresent()) {
             UserPrincipal owner =
-                    folder.getFileSystem()
-                            .getUserPrincipalLookupService()
-                            .lookupPrincipalByName(user.get());
+                    folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user.get());
             Files.setOwner(folder, owner);
-            Files.setPosixFilePermissions(
-                    folder.getParent(), PosixFilePermissions.fromString("rwx--x--x"));
+            Files.setPosixFilePermissions(folder.getParent(), PosixFilePermissions.fromString("rwx--x--x"));
         }
         return folder;
     }

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 public final class AwkwardFolder implements TempDirFactory {
 
     @Override
-    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
-            throws IOException {
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
         return Files.createTempDirectory("e3fx it's ü ");
     }
 }

@@ -124,24 +124,16 @@ final class ChangingCluster implements AutoCloseable {
 
     /** Adds a member, as soon as that is allowed. */
     void add(Ship through, Ship added) throws Exception {
-        ClusterFixture.await(
-                added.name + " is added",
-                ClusterFixture.PATIENCE,
-                () -> {
-                    Answer answer =
-                            send(
-                                    through,
-                                    "POST",
-                                    "/v2/members",
-                                    "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
-                    Matcher id = ID.matcher(answer.body());
-                    if (answer.status() != 201 || !id.find()) {
-                        assertThat(answer.status()).as(answer.body()).isEqualTo(500);
-                        return false;
-                    }
-                    added.id = id.group(1);
-                    return true;
-                });
+        ClusterFixture.await(added.name + " is added", ClusterFixture.PATIENCE, () -> {
+            Answer answer = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
+            Matcher id = ID.matcher(answer.body());
+            if (answer.status() != 201 || !id.find()) {
+                assertThat(answer.status()).as(answer.body()).isEqualTo(500);
+                return false;
+            }
+            added.id = id.group(1);
+            return true;
+        });
     }
 
     /** Removes a member, as soon as that is allowed, and waits until its process has ended by itself. */
@@ -152,61 +144,49 @@ final class ChangingCluster implements AutoCloseable {
                 .as(removed.name + " ends")
                 .isTrue();
         assertThat(process.exitValue()).isZero();
-        assertThat(log(removed).strip())
-                .endsWith("the member has been permanently removed from the cluster");
+        assertThat(log(removed).strip()).endsWith("the member has been permanently removed from the cluster");
     }
 
     void askToRemove(Ship through, Ship removed) throws Exception {
-        ClusterFixture.await(
-                removed.name + " is removed",
-                ClusterFixture.PATIENCE,
-                () -> {
-                    Answer answer = send(through, "DELETE", "/v2/members/" + removed.id, "");
-                    assertThat(answer.status()).as(answer.body()).isIn(204, 410, 500);
-                    return answer.status() != 500;
-                });
+        ClusterFixture.await(removed.name + " is removed", ClusterFixture.PATIENCE, () -> {
+            Answer answer = send(through, "DELETE", "/v2/members/" + removed.id, "");
+            assertThat(answer.status()).as(answer.body()).isIn(204, 410, 500);
+            return answer.status() != 500;
+        });
     }
 
     /** Starts a member; with {@code existing} and an empty directory it joins those that are named. */
-    void start(Ship ship, String state, List<Ship> members, String... moreFlags)
-            throws IOException {
-        String initialCluster =
-                members.stream()
-                        .map(member -> member.name + "=" + member.peerUrl())
-                        .collect(Collectors.joining(","));
-        List<String> command =
-                new ArrayList<>(
-                        runtime.command(
-                                List.of(
-                                        "--name",
-                                        ship.name,
-                                        "--data-dir",
-                                        dataDir(ship).toString(),
-                                        "--listen-peer-urls",
-                                        ship.peerUrl(),
-                                        "--initial-advertise-peer-urls",
-                                        ship.peerUrl(),
-                                        "--listen-client-urls",
-                                        ship.clientUrl(),
-                                        "--advertise-client-urls",
-                                        ship.clientUrl(),
-                                        "--initial-cluster",
-                                        initialCluster,
-                                        "--initial-cluster-state",
-                                        state,
-                                        "--heartbeat-interval",
-                                        "50",
-                                        "--election-timeout",
-                                        "500",
-                                        "--exit-on-stdin-close")));
+    void start(Ship ship, String state, List<Ship> members, String... moreFlags) throws IOException {
+        String initialCluster = members.stream()
+                .map(member -> member.name + "=" + member.peerUrl())
+                .collect(Collectors.joining(","));
+        List<String> command = new ArrayList<>(runtime.command(List.of(
+                "--name",
+                ship.name,
+                "--data-dir",
+                dataDir(ship).toString(),
+                "--listen-peer-urls",
+                ship.peerUrl(),
+                "--initial-advertise-peer-urls",
+                ship.peerUrl(),
+                "--listen-client-urls",
+                ship.clientUrl(),
+                "--advertise-client-urls",
+                ship.clientUrl(),
+                "--initial-cluster",
+                initialCluster,
+                "--initial-cluster-state",
+                state,
+                "--heartbeat-interval",
+                "50",
+                "--election-timeout",
+                "500",
+                "--exit-on-stdin-close")));
         command.addAll(List.of(moreFlags));
-        ship.process =
-                Optional.of(
-                        new ProcessBuilder(command)
-                                .redirectErrorStream(true)
-                                .redirectOutput(
-                                        ProcessBuilder.Redirect.appendTo(logFile(ship).toFile()))
-                                .start());
+        ship.process = Optional.of(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(ship).toFile()))
+                .start());
     }
 
     void kill(Ship ship) throws InterruptedException {
@@ -223,19 +203,17 @@ final class ChangingCluster implements AutoCloseable {
     void move(Ship through, Ship moved) throws Exception {
         int port = ClusterFixture.freePorts(1).getFirst();
         String body = "{\"peerURLs\":[\"http://127.0.0.1:" + port + "\"]}";
-        assertThat(send(through, "PUT", "/v2/members/" + moved.id, body).status()).isEqualTo(204);
+        assertThat(send(through, "PUT", "/v2/members/" + moved.id, body).status())
+                .isEqualTo(204);
         moved.peerPort = port;
     }
 
     void awaitHealthy(Ship ship) throws Exception {
         try (V2Client client = new V2Client(List.of(ship.endpoint()))) {
-            ClusterFixture.await(
-                    ship.name + " is healthy",
-                    ClusterFixture.PATIENCE,
-                    () -> {
-                        assertThat(ship.isAlive()).as(ship.name + " runs: " + log(ship)).isTrue();
-                        return isHealthy(client);
-                    });
+            ClusterFixture.await(ship.name + " is healthy", ClusterFixture.PATIENCE, () -> {
+                assertThat(ship.isAlive()).as(ship.name + " runs: " + log(ship)).isTrue();
+                return isHealthy(client);
+            });
         }
     }
 
@@ -251,17 +229,14 @@ final class ChangingCluster implements AutoCloseable {
     Ship leader(Ship through) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
             List<Ship> found = new ArrayList<>();
-            ClusterFixture.await(
-                    "a leader",
-                    ClusterFixture.PATIENCE,
-                    () -> {
-                        Optional<Member> leader = leaderSeenBy(client);
-                        ships.values().stream()
-                                .filter(ship ->
-                                        leader.filter(one -> one.id().equals(ship.id)).isPresent())
-                                .forEach(found::add);
-                        return !found.isEmpty();
-                    });
+            ClusterFixture.await("a leader", ClusterFixture.PATIENCE, () -> {
+                Optional<Member> leader = leaderSeenBy(client);
+                ships.values().stream()
+                        .filter(ship ->
+                                leader.filter(one -> one.id().equals(ship.id)).isPresent())
+                        .forEach(found::add);
+                return !found.isEmpty();
+            });
             return found.getFirst();
         }
     }
@@ -286,14 +261,12 @@ final class ChangingCluster implements AutoCloseable {
         assertThat(names.body().split("\"id\"", -1)).hasSize(members.size() + 1);
     }
 
-    Answer send(Ship to, String method, String path, String body)
-            throws IOException, InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(to.clientUrl() + path))
-                        .timeout(Duration.ofSeconds(30))
-                        .header("Content-Type", "application/json")
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build();
+    Answer send(Ship to, String method, String path, String body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(to.clientUrl() + path))
+                .timeout(Duration.ofSeconds(30))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
         return new Answer(answer.statusCode(), answer.body());
     }
@@ -312,7 +285,8 @@ final class ChangingCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        List<Process> all = ships.values().stream().flatMap(ship -> ship.process.stream()).toList();
+        List<Process> all =
+                ships.values().stream().flatMap(ship -> ship.process.stream()).toList();
         all.forEach(Process::destroyForcibly);
         all.forEach(process -> process.onExit().join());
         http.close();

@@ -22,16 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterFilesTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private ClusterFiles files;
-    private static final ClusterRecord TWO =
-            new ClusterRecord(
-                    List.of(
-                            new ClusterRecord.Entry(
-                                    "etcd2", new MemberPorts(2379, 2380), Origin.FOUNDER),
-                            new ClusterRecord.Entry(
-                                    "etcd1", new MemberPorts(22379, 22390), Origin.JOINED)));
+    private static final ClusterRecord TWO = new ClusterRecord(List.of(
+            new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.FOUNDER),
+            new ClusterRecord.Entry("etcd1", new MemberPorts(22379, 22390), Origin.JOINED)));
 
     @BeforeEach
     void openFolder() {
@@ -49,27 +46,26 @@ class ClusterFilesTest {
 
         assertThat(files.record()).contains(TWO);
         assertThat(folder.resolve("cluster.json"))
-                .hasContent(
-                        "{\"format\":1,\"members\":["
-                                + "{\"name\":\"etcd2\",\"clientPort\":2379,\"peerPort\":2380,\"origin\":\"founder\"},"
-                                + "{\"name\":\"etcd1\",\"clientPort\":22379,\"peerPort\":22390,\"origin\":\"joined\"}]}\n");
+                .hasContent("{\"format\":1,\"members\":["
+                        + "{\"name\":\"etcd2\",\"clientPort\":2379,\"peerPort\":2380,\"origin\":\"founder\"},"
+                        + "{\"name\":\"etcd1\",\"clientPort\":22379,\"peerPort\":22390,\"origin\":\"joined\"}]}\n");
     }
 
     @Test
     void changesThatAreNotDoneAreRemembered() throws Exception {
         ClusterRecord.Entry entry = TWO.entry("etcd2");
-        for (ClusterRecord.Unfinished change :
-                List.of(
-                        new ClusterRecord.Unfinished.Joining(),
-                        new ClusterRecord.Unfinished.Leaving("ad"),
-                        new ClusterRecord.Unfinished.Wiping("ae"))) {
+        for (ClusterRecord.Unfinished change : List.of(
+                new ClusterRecord.Unfinished.Joining(),
+                new ClusterRecord.Unfinished.Leaving("ad"),
+                new ClusterRecord.Unfinished.Wiping("ae"))) {
             ClusterRecord changing = TWO.with(entry.beginning(change));
             files.save(changing);
 
             assertThat(files.record()).contains(changing);
             assertThat(changing.unfinished()).contains(entry.beginning(change));
         }
-        assertThat(TWO.with(entry.beginning(new ClusterRecord.Unfinished.Joining()).settled()))
+        assertThat(TWO.with(
+                        entry.beginning(new ClusterRecord.Unfinished.Joining()).settled()))
                 .isEqualTo(TWO);
     }
 
@@ -131,8 +127,7 @@ class ClusterFilesTest {
 
     @Test
     void aFileOfANewerVersionIsNotMisread() throws Exception {
-        String newer =
-                "{\"format\":2,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
+        String newer = "{\"format\":2,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 
@@ -146,8 +141,7 @@ class ClusterFilesTest {
                 "{\"format\":1,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}");
 
         assertThat(files.record().orElseThrow().members())
-                .containsExactly(
-                        new ClusterRecord.Entry("a", new MemberPorts(1, 2), Origin.FOUNDER));
+                .containsExactly(new ClusterRecord.Entry("a", new MemberPorts(1, 2), Origin.FOUNDER));
     }
 
     @Test
@@ -162,15 +156,9 @@ class ClusterFilesTest {
     @Test
     void whatAllMembersAreStartedWithAndThePortThatOneGoesBackToAreRemembered() throws Exception {
         ClusterRecord.Entry displaced =
-                new ClusterRecord.Entry(
-                        "etcd1",
-                        new MemberPorts(4011, 4002),
-                        4001,
-                        Origin.FOUNDER,
-                        Optional.empty());
-        ClusterRecord cluster =
-                new ClusterRecord(List.of(displaced))
-                        .with(new ClusterSettings(Optional.of("t"), Optional.of("kv.test")));
+                new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.FOUNDER, Optional.empty());
+        ClusterRecord cluster = new ClusterRecord(List.of(displaced))
+                .with(new ClusterSettings(Optional.of("t"), Optional.of("kv.test")));
 
         files.save(cluster);
 
@@ -200,11 +188,10 @@ class ClusterFilesTest {
 
     @Test
     void processesAreRememberedAndADamagedTableIsAnEmptyOne() throws Exception {
-        ProcessTable runs =
-                ProcessTable.EMPTY
-                        .with("etcd1", run(7, Optional.empty()))
-                        .with("etcd2", run(8, Optional.of(new End(true, OptionalInt.empty()))))
-                        .with("etcd3", run(9, Optional.of(new End(false, OptionalInt.of(137)))));
+        ProcessTable runs = ProcessTable.EMPTY
+                .with("etcd1", run(7, Optional.empty()))
+                .with("etcd2", run(8, Optional.of(new End(true, OptionalInt.empty()))))
+                .with("etcd3", run(9, Optional.of(new End(false, OptionalInt.of(137)))));
 
         files.saveRuns(runs);
 
@@ -228,20 +215,15 @@ class ClusterFilesTest {
 
     @Test
     void theOwnerIsNamedToThoseWhoFindItLocked() throws IOException {
-        files.saveOwner(
-                List.of(
-                        Endpoint.parse("http://127.0.0.1:2379"),
-                        Endpoint.parse("http://127.0.0.1:22379")));
+        files.saveOwner(List.of(Endpoint.parse("http://127.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:22379")));
 
         ClusterInUseException inUse = files.inUse();
 
         assertThat(inUse)
-                .hasMessage(
-                        "this cluster runs already (process "
-                                + ProcessHandle.current().pid()
-                                + "): use it at http://127.0.0.1:2379,http://127.0.0.1:22379, or stop it there");
-        assertThat(inUse.endpoints())
-                .hasToString("[http://127.0.0.1:2379, http://127.0.0.1:22379]");
+                .hasMessage("this cluster runs already (process "
+                        + ProcessHandle.current().pid()
+                        + "): use it at http://127.0.0.1:2379,http://127.0.0.1:22379, or stop it there");
+        assertThat(inUse.endpoints()).hasToString("[http://127.0.0.1:2379, http://127.0.0.1:22379]");
     }
 
     @Test

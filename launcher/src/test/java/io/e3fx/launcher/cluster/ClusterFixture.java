@@ -59,10 +59,9 @@ public final class ClusterFixture {
         final int middle = 200;
         List<Path> logs;
         try (Stream<Path> all = Files.walk(dataDirectory)) {
-            logs =
-                    all.filter(file -> file.getFileName().toString().startsWith("log_"))
-                            .filter(file -> file.toFile().length() > middle + 100)
-                            .toList();
+            logs = all.filter(file -> file.getFileName().toString().startsWith("log_"))
+                    .filter(file -> file.toFile().length() > middle + 100)
+                    .toList();
         }
         if (logs.isEmpty()) {
             throw new AssertionError("no log in " + dataDirectory);
@@ -76,8 +75,7 @@ public final class ClusterFixture {
     }
 
     /** Waits until it is true. */
-    public static void await(String what, Duration deadline, Callable<Boolean> condition)
-            throws Exception {
+    public static void await(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
         long end = System.nanoTime() + deadline.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() > end) {

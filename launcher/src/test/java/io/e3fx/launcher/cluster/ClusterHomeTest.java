@@ -24,21 +24,25 @@ class ClusterHomeTest {
 
     @Test
     void linuxFollowsXdgIfItIsAnAbsolutePath() {
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Linux", USER).root())
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Linux", USER)
+                        .root())
                 .isEqualTo(Path.of("/data/e3fx"));
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "data"), "Linux", USER).root())
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "data"), "Linux", USER)
+                        .root())
                 .isEqualTo(Path.of("/home/u/.local/share/e3fx"));
     }
 
     @Test
     void macosKeepsDataInApplicationSupport() {
-        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Mac OS X", USER).root())
+        assertThat(ClusterHome.of(Map.of("XDG_DATA_HOME", "/data"), "Mac OS X", USER)
+                        .root())
                 .isEqualTo(Path.of("/home/u/Library/Application Support/e3fx"));
     }
 
     @Test
     void windowsKeepsDataInAppData() {
-        assertThat(ClusterHome.of(Map.of("APPDATA", "/roaming"), "Windows 11", USER).root())
+        assertThat(ClusterHome.of(Map.of("APPDATA", "/roaming"), "Windows 11", USER)
+                        .root())
                 .isEqualTo(Path.of("/roaming/e3fx"));
         assertThat(ClusterHome.of(Map.of(), "Windows 11", USER).root())
                 .isEqualTo(Path.of("/home/u/AppData/Roaming/e3fx"));
@@ -46,8 +50,7 @@ class ClusterHomeTest {
 
     @Test
     void theUsersOwnChoiceGoesFirst() {
-        Map<String, String> environment =
-                Map.of("E3FX_HOME", "/mine/../ours", "XDG_DATA_HOME", "/data");
+        Map<String, String> environment = Map.of("E3FX_HOME", "/mine/../ours", "XDG_DATA_HOME", "/data");
 
         assertThat(ClusterHome.of(environment, "Linux", USER).root()).isEqualTo(Path.of("/ours"));
     }

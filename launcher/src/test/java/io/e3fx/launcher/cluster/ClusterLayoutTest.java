@@ -29,18 +29,13 @@ class ClusterLayoutTest {
     void aFounderIsStartedWithTheFoundersAndOneThatJoinsWithAll() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
-        ClusterLayout layout =
-                ClusterLayout.of(
-                        Path.of("x"),
-                        ClusterRecord.founding(ports)
-                                .with(
-                                        new ClusterRecord.Entry(
-                                                "etcd2",
-                                                new MemberPorts(22379, 22380),
-                                                MemberLayout.Origin.JOINED)));
+        ClusterLayout layout = ClusterLayout.of(
+                Path.of("x"),
+                ClusterRecord.founding(ports)
+                        .with(new ClusterRecord.Entry(
+                                "etcd2", new MemberPorts(22379, 22380), MemberLayout.Origin.JOINED)));
 
-        assertThat(layout.initialCluster(layout.member("etcd1")))
-                .isEqualTo("etcd1=http://127.0.0.1:2380");
+        assertThat(layout.initialCluster(layout.member("etcd1"))).isEqualTo("etcd1=http://127.0.0.1:2380");
         assertThat(layout.initialCluster(layout.member("etcd2")))
                 .isEqualTo("etcd1=http://127.0.0.1:2380,etcd2=http://127.0.0.1:22380");
     }
@@ -59,11 +54,8 @@ class ClusterLayoutTest {
     @Test
     void portsOutOfRangeAreRefused() {
         assertThat(new MemberPorts(1, 65_535)).isNotNull();
-        assertThatThrownBy(() -> new MemberPorts(0, 1))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new MemberPorts(1, 65_536))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new MemberPorts(7, 7))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new MemberPorts(0, 1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new MemberPorts(1, 65_536)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new MemberPorts(7, 7)).isInstanceOf(IllegalArgumentException.class);
     }
 }

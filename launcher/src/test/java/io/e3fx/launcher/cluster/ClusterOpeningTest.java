@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an owner settles before any member is started; none is started here. */
 class ClusterOpeningTest {
 
-    @TempDir private Path clusters;
+    @TempDir
+    private Path clusters;
 
     private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 
@@ -47,7 +48,9 @@ class ClusterOpeningTest {
         try (LocalCluster cluster = open(folder)) {
             assertThat(cluster.layout()).isEqualTo(before);
         }
-        assertThat(events).filteredOn(ClusterEvent.PortShifted.class::isInstance).hasSize(1);
+        assertThat(events)
+                .filteredOn(ClusterEvent.PortShifted.class::isInstance)
+                .hasSize(1);
     }
 
     @Test
@@ -59,14 +62,10 @@ class ClusterOpeningTest {
 
         assertThat(Stream.of("a", "b").flatMap(this::ports)).hasSize(12).doesNotHaveDuplicates();
         assertThat(ports("a")).startsWith(wish.basePort().getAsInt());
-        assertThat(surprises())
-                .singleElement()
-                .isInstanceOfSatisfying(
-                        ClusterEvent.PortsOfOther.class,
-                        told -> {
-                            assertThat(told.wantedPort()).isEqualTo(wish.basePort().getAsInt());
-                            assertThat(told.cluster()).isEqualTo("a");
-                        });
+        assertThat(surprises()).singleElement().isInstanceOfSatisfying(ClusterEvent.PortsOfOther.class, told -> {
+            assertThat(told.wantedPort()).isEqualTo(wish.basePort().getAsInt());
+            assertThat(told.cluster()).isEqualTo("a");
+        });
 
         // The same wish once more is what it has.
         withData(clusters.resolve("b"));
@@ -113,8 +112,7 @@ class ClusterOpeningTest {
     void whoIsTooSlowInTheFolderOfClustersIsNotWaitedForWithoutEnd() throws Exception {
         try (ClustersLock _ = ClustersLock.take(clusters);
                 ExecutorService other = Executors.newSingleThreadExecutor()) {
-            Future<?> second =
-                    other.submit(() -> ClustersLock.take(clusters, Duration.ofMillis(50)));
+            Future<?> second = other.submit(() -> ClustersLock.take(clusters, Duration.ofMillis(50)));
 
             assertThatThrownBy(second::get)
                     .cause()
@@ -158,14 +156,12 @@ class ClusterOpeningTest {
                 assertThat(cluster.status("etcd2"))
                         .isInstanceOfSatisfying(
                                 NodeStatus.Failed.class,
-                                failed ->
-                                        assertThat(failed.sentence("etcd2"))
-                                                .isEqualTo(
-                                                        "etcd2 could not be started: port "
-                                                                + port
-                                                                + ", its peer port, is used by the cluster 'twin', which"
-                                                                + " has it too, and a member cannot change it: stop that"
-                                                                + " cluster with 'e3fx down twin'"));
+                                failed -> assertThat(failed.sentence("etcd2"))
+                                        .isEqualTo("etcd2 could not be started: port "
+                                                + port
+                                                + ", its peer port, is used by the cluster 'twin', which"
+                                                + " has it too, and a member cannot change it: stop that"
+                                                + " cluster with 'e3fx down twin'"));
                 assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.PATIENCE))
                         .isInstanceOf(ClusterException.class)
                         .message()
@@ -181,14 +177,12 @@ class ClusterOpeningTest {
         try (ExecutorService other = Executors.newSingleThreadExecutor()) {
             for (int round = 0; round < 30; round++) {
                 ClusterFixture.prepare(folder);
-                Future<?> deleted =
-                        other.submit(() -> {
-                            new KnownCluster(folder).wipe(KnownCluster.Extent.EVERYTHING);
-                            return "deleted";
-                        });
+                Future<?> deleted = other.submit(() -> {
+                    new KnownCluster(folder).wipe(KnownCluster.Extent.EVERYTHING);
+                    return "deleted";
+                });
                 try (LocalCluster cluster = open("a", wish)) {
-                    assertThat(new KnownCluster(folder).look().layout())
-                            .isEqualTo(cluster.layout());
+                    assertThat(new KnownCluster(folder).look().layout()).isEqualTo(cluster.layout());
                     assertThat(folder.resolve("lock")).exists();
                 } catch (ClusterInUseException _) {
                     // The deletion was first.
@@ -214,10 +208,7 @@ class ClusterOpeningTest {
     private LocalCluster open(String name, ClusterSpec wish) throws Exception {
         Path nowhere = clusters.resolve("nowhere");
         return LocalCluster.open(
-                clusters.resolve(name),
-                wish,
-                new NodeRuntime(nowhere, nowhere, Optional.empty()),
-                events::add);
+                clusters.resolve(name), wish, new NodeRuntime(nowhere, nowhere, Optional.empty()), events::add);
     }
 
     private Stream<Integer> ports(String name) {

@@ -36,10 +36,7 @@ class ClusterSpecTest {
         var ports = members(members).founding(Optional.empty()).ports();
 
         assertThat(ports).hasSize(members);
-        assertThat(
-                        ports.values().stream()
-                                .flatMap(p ->
-                                        java.util.stream.Stream.of(p.clientPort(), p.peerPort())))
+        assertThat(ports.values().stream().flatMap(p -> java.util.stream.Stream.of(p.clientPort(), p.peerPort())))
                 .doesNotHaveDuplicates();
     }
 
@@ -56,28 +53,23 @@ class ClusterSpecTest {
         ClusterRecord founded = basePort(4000).founding(Optional.empty());
 
         assertThat(founded.ports().values())
-                .containsExactly(
-                        new MemberPorts(4000, 4001),
-                        new MemberPorts(4010, 4011),
-                        new MemberPorts(4020, 4021));
+                .containsExactly(new MemberPorts(4000, 4001), new MemberPorts(4010, 4011), new MemberPorts(4020, 4021));
         assertThat(founded.basePort()).hasValue(4000);
     }
 
     @Test
     void aBasePortLeavesRoomForAllMembers() throws Exception {
-        assertThat(
-                        ClusterSpec.of(7, 65_474)
-                                .founding(Optional.empty())
-                                .ports()
-                                .lastEntry()
-                                .getValue())
+        assertThat(ClusterSpec.of(7, 65_474)
+                        .founding(Optional.empty())
+                        .ports()
+                        .lastEntry()
+                        .getValue())
                 .isEqualTo(new MemberPorts(65_534, 65_535));
         assertThatThrownBy(() -> ClusterSpec.of(7, 65_475))
                 .hasMessage("the base port of 7 members is 1024 to 65474, not 65475");
         assertThatThrownBy(() -> ClusterSpec.of(1, 1023))
                 .hasMessage("the base port of 1 members is 1024 to 65534, not 1023");
-        assertThatThrownBy(() -> basePort(65_535))
-                .hasMessage("the base port of 3 members is 1024 to 65514, not 65535");
+        assertThatThrownBy(() -> basePort(65_535)).hasMessage("the base port of 3 members is 1024 to 65514, not 65535");
         assertThatThrownBy(() -> basePort(65_534).founding(Optional.empty()))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("the base port of 3 members is 1024 to 65514, not 65534");
@@ -104,15 +96,13 @@ class ClusterSpecTest {
     void anotherSizeKeepsTheBasePort() throws Exception {
         ClusterRecord three = founded(OptionalInt.of(4001), 4001, 4011, 4021);
 
-        assertThat(members(1).founding(Optional.of(three)))
-                .isEqualTo(founded(OptionalInt.of(4001), 4001));
+        assertThat(members(1).founding(Optional.of(three))).isEqualTo(founded(OptionalInt.of(4001), 4001));
     }
 
     @Test
     void aClusterIsWhereItWasWishedAlsoOnOtherPortsAndWithMoreMembers() {
         ClusterRecord shifted = founded(OptionalInt.of(4001), 4001, 4051, 4021);
-        ClusterRecord grown =
-                shifted.with(new ClusterRecord.Entry("x", new MemberPorts(7, 8), Origin.JOINED));
+        ClusterRecord grown = shifted.with(new ClusterRecord.Entry("x", new MemberPorts(7, 8), Origin.JOINED));
 
         for (ClusterRecord cluster : List.of(shifted, grown)) {
             assertThat(basePort(4001).isWhereWished(cluster)).isTrue();
@@ -125,7 +115,8 @@ class ClusterSpecTest {
     void aFileThatDoesNotSayTheBasePortIsJudgedByItsPorts() {
         assertThat(basePort(4001).isWhereWished(founded(ANY, 4001, 4011, 4021))).isTrue();
         assertThat(basePort(4001).isWhereWished(founded(ANY, 4001, 4051, 4021))).isFalse();
-        assertThat(basePort(65_534).isWhereWished(founded(ANY, 4001, 4011, 4021))).isFalse();
+        assertThat(basePort(65_534).isWhereWished(founded(ANY, 4001, 4011, 4021)))
+                .isFalse();
     }
 
     private static ClusterRecord founded(OptionalInt basePort, int... clientPorts) {

@@ -22,7 +22,8 @@ class DetachedClusterTest {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private ClusterFiles files;
     private KnownCluster cluster;
@@ -41,18 +42,17 @@ class DetachedClusterTest {
 
     @Test
     void whereAllHaveDiedThereIsNobodyToBeOrdered() {
-        for (Order order :
-                List.of(
-                        new Order.Stop("etcd1"),
-                        new Order.Kill("etcd1"),
-                        new Order.Pause("etcd1"),
-                        new Order.Resume("etcd1"),
-                        new Order.Isolate("etcd1", LASTING),
-                        new Order.Slow("etcd1", LASTING, LASTING),
-                        new Order.Heal(Optional.empty()),
-                        new Order.Add(Optional.empty()),
-                        new Order.Remove("etcd1"),
-                        new Order.Wipe("etcd1"))) {
+        for (Order order : List.of(
+                new Order.Stop("etcd1"),
+                new Order.Kill("etcd1"),
+                new Order.Pause("etcd1"),
+                new Order.Resume("etcd1"),
+                new Order.Isolate("etcd1", LASTING),
+                new Order.Slow("etcd1", LASTING, LASTING),
+                new Order.Heal(Optional.empty()),
+                new Order.Add(Optional.empty()),
+                new Order.Remove("etcd1"),
+                new Order.Wipe("etcd1"))) {
             assertThatThrownBy(() -> cluster.give(order, runtime))
                     .as(order.toString())
                     .isInstanceOf(NotRunningException.class);
@@ -66,8 +66,7 @@ class DetachedClusterTest {
                 .isEqualTo("no member ran any more; it is stopped for good, and the data stays");
 
         assertThat(files.isMarkedToStay()).isFalse();
-        assertThatThrownBy(() -> cluster.give(new Order.Down(), runtime))
-                .isInstanceOf(NotRunningException.class);
+        assertThatThrownBy(() -> cluster.give(new Order.Down(), runtime)).isInstanceOf(NotRunningException.class);
     }
 
     @Test
@@ -87,9 +86,7 @@ class DetachedClusterTest {
         try (ServerSocket _ = listen(taken.clientPort());
                 ServerSocket _ = listen(taken.peerPort())) {
             ProcessIdentity identity = ProcessIdentity.of(member.toHandle());
-            files.saveRuns(
-                    ProcessTable.EMPTY.with(
-                            "etcd1", new ProcessTable.Run(identity, Optional.empty())));
+            files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
 
             assertThatThrownBy(() -> cluster.give(new Order.Start(List.of("etcd2")), runtime))
                     .hasMessageContaining("etcd2 could not be started: port " + taken.peerPort());

@@ -42,7 +42,8 @@ class DiskSpaceWaitTest {
 
     @Test
     void whoEndsForAnotherReasonOrWasKilledDoesNot() {
-        assertThat(waiting.note(died("etcd1", 1, "java.lang.OutOfMemoryError"), FREE, 0)).isFalse();
+        assertThat(waiting.note(died("etcd1", 1, "java.lang.OutOfMemoryError"), FREE, 0))
+                .isFalse();
         assertThat(waiting.note(died("etcd2", 137), FULL, 0)).isFalse();
 
         assertThat(waiting.due(FREE, 10 * FIRST)).isEmpty();
@@ -50,12 +51,11 @@ class DiskSpaceWaitTest {
 
     @Test
     void whoeverStopsStartsRemovesOrWipesItHasTakenItOver() {
-        for (ClusterEvent event :
-                List.of(
-                        new ClusterEvent.Stopped("etcd2"),
-                        new ClusterEvent.ProcessStarted("etcd2", 7),
-                        new ClusterEvent.Removed("etcd2"),
-                        new ClusterEvent.Wiped("etcd2"))) {
+        for (ClusterEvent event : List.of(
+                new ClusterEvent.Stopped("etcd2"),
+                new ClusterEvent.ProcessStarted("etcd2", 7),
+                new ClusterEvent.Removed("etcd2"),
+                new ClusterEvent.Wiped("etcd2"))) {
             waiting.note(died("etcd2", 1), FULL, 0);
             assertThat(waiting.note(event, FREE, 1)).isFalse();
 

@@ -25,11 +25,11 @@ class GrowingClusterIT {
     /** Without the five seconds between two changes in which all must have been connected. */
     private static final String AT_ONCE = "--strict-reconfig-check=false";
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     @Test
-    void fromOneToFiveToThreeAndWithoutItsLeaderNothingIsLostAndNoWatcherMissesAnEvent()
-            throws Exception {
+    void fromOneToFiveToThreeAndWithoutItsLeaderNothingIsLostAndNoWatcherMissesAnEvent() throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(temporary.resolve("fleet"));
                 MemberLoad load = new MemberLoad()) {
             CopyOnWriteArrayList<ChangingCluster.Ship> members = new CopyOnWriteArrayList<>();
@@ -56,10 +56,7 @@ class GrowingClusterIT {
     }
 
     private static void grow(
-            ChangingCluster cluster,
-            MemberLoad load,
-            CopyOnWriteArrayList<ChangingCluster.Ship> members,
-            String name)
+            ChangingCluster cluster, MemberLoad load, CopyOnWriteArrayList<ChangingCluster.Ship> members, String name)
             throws Exception {
         ChangingCluster.Ship added = cluster.build(name);
         cluster.add(members.getLast(), added);
@@ -72,10 +69,7 @@ class GrowingClusterIT {
     }
 
     private static void shrink(
-            ChangingCluster cluster,
-            MemberLoad load,
-            List<ChangingCluster.Ship> members,
-            ChangingCluster.Ship removed)
+            ChangingCluster cluster, MemberLoad load, List<ChangingCluster.Ship> members, ChangingCluster.Ship removed)
             throws Exception {
         members.remove(removed);
         cluster.remove(members.getLast(), removed);
@@ -84,15 +78,16 @@ class GrowingClusterIT {
     }
 
     private static long newest(MemberLoad load) {
-        return load.acknowledged.keySet().stream().mapToLong(index -> index).max().orElse(0);
+        return load.acknowledged.keySet().stream()
+                .mapToLong(index -> index)
+                .max()
+                .orElse(0);
     }
 
     private static void awaitMore(MemberLoad load, int writes) throws Exception {
         int before = load.acknowledged.size();
         ClusterFixture.await(
-                "writes go on",
-                ClusterFixture.PATIENCE,
-                () -> load.acknowledged.size() >= before + writes);
+                "writes go on", ClusterFixture.PATIENCE, () -> load.acknowledged.size() >= before + writes);
     }
 
     private static void assertNothingMissed(MemberLoad load) throws Exception {
@@ -100,7 +95,8 @@ class GrowingClusterIT {
             ClusterFixture.await(
                     watcher.name() + " sees all, but not " + missing(load, watcher),
                     ClusterFixture.PATIENCE,
-                    () -> missing(load, watcher).isEmpty() || !load.failure.get().isEmpty());
+                    () -> missing(load, watcher).isEmpty()
+                            || !load.failure.get().isEmpty());
             assertThat(missing(load, watcher)).as(watcher.name()).isEmpty();
         }
         assertThat(load.failure.get()).isEmpty();
@@ -110,14 +106,13 @@ class GrowingClusterIT {
         return watcher.missing(load.acknowledged.keySet());
     }
 
-    private static void assertNothingLost(MemberLoad load, List<ChangingCluster.Ship> members)
-            throws Exception {
+    private static void assertNothingLost(MemberLoad load, List<ChangingCluster.Ship> members) throws Exception {
         for (ChangingCluster.Ship member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
-                KeyNode all = client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
+                KeyNode all =
+                        client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
                 Map<Long, String> kept =
-                        all.nodes().stream()
-                                .collect(Collectors.toMap(KeyNode::modifiedIndex, KeyNode::key));
+                        all.nodes().stream().collect(Collectors.toMap(KeyNode::modifiedIndex, KeyNode::key));
                 assertThat(kept).as(member.name()).containsAllEntriesOf(load.acknowledged);
             }
         }

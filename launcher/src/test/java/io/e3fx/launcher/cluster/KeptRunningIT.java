@@ -61,7 +61,9 @@ class KeptRunningIT {
             cluster.awaitReady(PATIENCE);
 
             assertThat(statuses()).isEqualTo(before);
-            assertThat(events).filteredOn(ClusterEvent.ProcessFound.class::isInstance).hasSize(3);
+            assertThat(events)
+                    .filteredOn(ClusterEvent.ProcessFound.class::isInstance)
+                    .hasSize(3);
             assertThat(events).noneMatch(ClusterEvent.PortShifted.class::isInstance);
 
             cluster.kill("etcd2");
@@ -87,9 +89,12 @@ class KeptRunningIT {
             assertThat(link.give(new Order.Stop(name))).contains(name + " is stopped");
         }
         // None of them can serve before another runs.
-        assertThat(link.give(new Order.Start(List.of("etcd1", "etcd2", "etcd3"))).orElseThrow())
-                .startsWith("etcd1 serves at " + cluster.layout().member("etcd1").endpoint() + ", ")
-                .endsWith(", etcd3 serves at " + cluster.layout().member("etcd3").endpoint());
+        assertThat(link.give(new Order.Start(List.of("etcd1", "etcd2", "etcd3")))
+                        .orElseThrow())
+                .startsWith(
+                        "etcd1 serves at " + cluster.layout().member("etcd1").endpoint() + ", ")
+                .endsWith(
+                        ", etcd3 serves at " + cluster.layout().member("etcd3").endpoint());
         assertThat(link.give(new Order.Down())).contains("all members are stopped; the data stays");
         cluster.awaitDown();
         assertThat(statuses()).containsOnly(new NodeStatus.Stopped());
@@ -99,8 +104,7 @@ class KeptRunningIT {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
     void aPausedMemberIsThereAndAnswersNothingUntilItIsResumed() throws Exception {
         MemberLayout member = cluster.layout().member("etcd1");
-        ClientLimits impatient =
-                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));
+        ClientLimits impatient = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));
         try (V2Client client = new V2Client(List.of(member.endpoint()), impatient)) {
             cluster.pause("etcd1");
             assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Paused.class);
@@ -129,8 +133,7 @@ class KeptRunningIT {
         ClusterFiles files = new ClusterFiles(folder);
         ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
         ProcessIdentity earlier =
-                new ProcessIdentity(
-                        self.pid(), self.startedAt().minus(Duration.ofHours(1)), Optional.empty());
+                new ProcessIdentity(self.pid(), self.startedAt().minus(Duration.ofHours(1)), Optional.empty());
         files.saveRuns(files.runs().with("etcd2", new ProcessTable.Run(earlier, Optional.empty())));
 
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);

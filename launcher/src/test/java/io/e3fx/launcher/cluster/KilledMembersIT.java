@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledMembersIT {
     private static final List<String> VICTIMS = List.of("etcd1", "etcd2");
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     @Test
-    void nothingIsLostWhenTwoOfThreeAreKilledUnderLoadAndStartedAgainByTheirPrintedCommands()
-            throws Exception {
+    void nothingIsLostWhenTwoOfThreeAreKilledUnderLoadAndStartedAgainByTheirPrintedCommands() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
         List<Process> byHand = new ArrayList<>();
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
@@ -51,21 +51,17 @@ class KilledMembersIT {
             }
             for (String victim : VICTIMS) {
                 ClusterFixture.await(
-                        victim + " is dead",
-                        PATIENCE,
-                        () -> cluster.status(victim) instanceof NodeStatus.Failed);
+                        victim + " is dead", PATIENCE, () -> cluster.status(victim) instanceof NodeStatus.Failed);
             }
             int before = acknowledged.size();
             for (String victim : VICTIMS) {
-                byHand.add(
-                        new ProcessBuilder(
-                                        "sh", "-c", "exec " + cluster.command(victim).shellLine())
-                                .redirectErrorStream(true)
-                                .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
-                                .start());
+                byHand.add(new ProcessBuilder(
+                                "sh", "-c", "exec " + cluster.command(victim).shellLine())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
+                        .start());
             }
-            ClusterFixture.await(
-                    "writes go on", PATIENCE, () -> acknowledged.size() > before + 200);
+            ClusterFixture.await("writes go on", PATIENCE, () -> acknowledged.size() > before + 200);
             enough.set(true);
             for (Thread writer : writers) {
                 writer.join();
@@ -92,8 +88,7 @@ class KilledMembersIT {
     }
 
     /** Each key is written once, and noted only when its member has said that it is done. */
-    private static void write(
-            MemberLayout member, Queue<String> acknowledged, AtomicBoolean enough) {
+    private static void write(MemberLayout member, Queue<String> acknowledged, AtomicBoolean enough) {
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             for (int i = 0; !enough.get(); i++) {
                 String key = "/" + member.name() + "/" + i;

@@ -53,7 +53,9 @@ class LargeReadsIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private LocalCluster cluster;
     private URI member;
 
@@ -61,9 +63,7 @@ class LargeReadsIT {
     void start() throws Exception {
         List<Integer> ports = ClusterFixture.freePorts(2);
         new ClusterFiles(folder)
-                .save(
-                        ClusterRecord.founding(
-                                Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1)))));
+                .save(ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1)))));
         cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {});
         cluster.start();
         cluster.awaitReady(ClusterFixture.PATIENCE);
@@ -90,23 +90,22 @@ class LargeReadsIT {
         assertEachReadsMoreThan(storedBytes, readers);
 
         long deletion = revision() + 1;
-        var delete = DeleteRangeRequest.newBuilder().setKey(FIRST).setRangeEnd(END).setPrevKv(true);
+        var delete =
+                DeleteRangeRequest.newBuilder().setKey(FIRST).setRangeEnd(END).setPrevKv(true);
         assertEachReadsMoreThan(storedBytes, List.of(grpc("DeleteRange", delete.build())));
 
-        var watch =
-                WatchCreateRequest.newBuilder()
-                        .setKey(FIRST)
-                        .setRangeEnd(END)
-                        .setPrevKv(true)
-                        .setStartRevision(deletion);
+        var watch = WatchCreateRequest.newBuilder()
+                .setKey(FIRST)
+                .setRangeEnd(END)
+                .setPrevKv(true)
+                .setStartRevision(deletion);
         List<InputStream> watchers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
-            watchers.add(
-                    open(
-                            "watch",
-                            WatchRequest.newBuilder()
-                                    .setCreateRequest(watch.setFragment(i % 2 == 0))
-                                    .build()));
+            watchers.add(open(
+                    "watch",
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(watch.setFragment(i % 2 == 0))
+                            .build()));
         }
         for (InputStream watcher : watchers.subList(0, 2)) {
             watcher.skipNBytes(storedBytes);
@@ -118,12 +117,12 @@ class LargeReadsIT {
     @Test
     void aTransactionOfManyFullRangesIsServed() throws Exception {
         int keys = fillToQuota(1_200);
-        RequestOp keysOnly =
-                RequestOp.newBuilder()
-                        .setRequestRange(ALL.toBuilder().setKeysOnly(true).setMinModRevision(1))
-                        .build();
-        TxnRequest txn =
-                TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(128, keysOnly)).build();
+        RequestOp keysOnly = RequestOp.newBuilder()
+                .setRequestRange(ALL.toBuilder().setKeysOnly(true).setMinModRevision(1))
+                .build();
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addAllSuccess(Collections.nCopies(128, keysOnly))
+                .build();
 
         assertEachReadsMoreThan(128L * keys * "k0".length(), List.of(grpc("Txn", txn)));
     }
@@ -142,8 +141,7 @@ class LargeReadsIT {
         }
 
         assertEachReadsMoreThan(30_000_000, List.of(json("kv/range", ALL)));
-        assertThatIOException()
-                .isThrownBy(() -> stalled.getFirst().transferTo(OutputStream.nullOutputStream()));
+        assertThatIOException().isThrownBy(() -> stalled.getFirst().transferTo(OutputStream.nullOutputStream()));
     }
 
     /** Returns the number of keys. */
@@ -159,19 +157,17 @@ class LargeReadsIT {
     }
 
     private HttpResponse<String> put(int first, int count, int valueBytes) throws Exception {
-        PutRequest.Builder put =
-                PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[valueBytes]));
+        PutRequest.Builder put = PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[valueBytes]));
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int key = first; key < first + count; key++) {
-            txn.addSuccess(
-                    RequestOp.newBuilder()
-                            .setRequestPut(put.setKey(ByteString.copyFromUtf8("k" + key))));
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put.setKey(ByteString.copyFromUtf8("k" + key))));
         }
         return post("kv/txn", txn.build());
     }
 
     private long revision() throws Exception {
-        String response = post("kv/range", ALL.toBuilder().setCountOnly(true).build()).body();
+        String response =
+                post("kv/range", ALL.toBuilder().setCountOnly(true).build()).body();
         return JsonObject.parse(response).object("header").number("revision");
     }
 
@@ -190,27 +186,20 @@ class LargeReadsIT {
     }
 
     private Process json(String method, Message request) throws IOException {
-        return curl(
-                "/v3/" + method,
-                MessageJson.text(request).getBytes(UTF_8),
-                "--http1.1",
-                "application/json");
+        return curl("/v3/" + method, MessageJson.text(request).getBytes(UTF_8), "--http1.1", "application/json");
     }
 
     private Process grpc(String method, Message request) throws IOException {
         byte[] message = request.toByteArray();
-        byte[] frame =
-                ByteBuffer.allocate(5 + message.length)
-                        .put((byte) 0)
-                        .putInt(message.length)
-                        .put(message)
-                        .array();
-        return curl(
-                "/etcdserverpb.KV/" + method, frame, "--http2-prior-knowledge", "application/grpc");
+        byte[] frame = ByteBuffer.allocate(5 + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message)
+                .array();
+        return curl("/etcdserverpb.KV/" + method, frame, "--http2-prior-knowledge", "application/grpc");
     }
 
-    private Process curl(String path, byte[] body, String protocol, String contentType)
-            throws IOException {
+    private Process curl(String path, byte[] body, String protocol, String contentType) throws IOException {
         Path file = Files.write(Files.createTempFile(folder, "request", ""), body);
         return new ProcessBuilder(
                         "curl",
@@ -229,8 +218,7 @@ class LargeReadsIT {
                 .start();
     }
 
-    private static void assertEachReadsMoreThan(long bytes, List<Process> readers)
-            throws Exception {
+    private static void assertEachReadsMoreThan(long bytes, List<Process> readers) throws Exception {
         for (Process reader : readers) {
             String output = new String(reader.getInputStream().readAllBytes(), UTF_8);
             assertThat(reader.waitFor()).as(output).isZero();

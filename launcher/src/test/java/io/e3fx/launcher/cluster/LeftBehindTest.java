@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class LeftBehindTest {
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private Path folder;
     private ClusterFiles files;
@@ -53,8 +54,7 @@ class LeftBehindTest {
 
         assertThat(done).contains("stopped");
         assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> cluster.give(new Order.Down(), nothing()))
-                .isInstanceOf(NotRunningException.class);
+        assertThatThrownBy(() -> cluster.give(new Order.Down(), nothing())).isInstanceOf(NotRunningException.class);
     }
 
     @Test
@@ -103,8 +103,7 @@ class LeftBehindTest {
         files.markToStay();
         member.destroyForcibly().waitFor();
 
-        assertThatThrownBy(() ->
-                        new KnownCluster(folder).give(new Order.Start(List.of("etcd1")), nothing()))
+        assertThatThrownBy(() -> new KnownCluster(folder).give(new Order.Start(List.of("etcd1")), nothing()))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class);
 
@@ -141,7 +140,6 @@ class LeftBehindTest {
 
     private void remember(Process process) throws Exception {
         ProcessIdentity identity = ProcessIdentity.of(process.toHandle());
-        files.saveRuns(
-                ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
+        files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
     }
 }

@@ -70,15 +70,16 @@ class LocalClusterIT {
             }
         }
         ClusterFixture.await(
-                "a leader", PATIENCE, () -> events(ClusterEvent.LeaderKnown.class).size() == 1);
+                "a leader",
+                PATIENCE,
+                () -> events(ClusterEvent.LeaderKnown.class).size() == 1);
         for (MemberLayout member : cluster.layout().members()) {
             String name = member.name();
-            List<ClusterEvent> start =
-                    List.of(
-                            new ClusterEvent.PortsChosen(name, member.ports()),
-                            new ClusterEvent.ProcessStarted(name, pid(name)),
-                            new ClusterEvent.Listening(name, member.endpoint()),
-                            new ClusterEvent.Ready(name, member.endpoint()));
+            List<ClusterEvent> start = List.of(
+                    new ClusterEvent.PortsChosen(name, member.ports()),
+                    new ClusterEvent.ProcessStarted(name, pid(name)),
+                    new ClusterEvent.Listening(name, member.endpoint()),
+                    new ClusterEvent.Ready(name, member.endpoint()));
             assertThat(events).containsSubsequence(start).doesNotHaveDuplicates();
         }
     }
@@ -91,18 +92,20 @@ class LocalClusterIT {
         long pid = pid("etcd2");
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         ClusterFixture.await(
-                "its death is told", PATIENCE, () -> !events(ClusterEvent.Died.class).isEmpty());
+                "its death is told",
+                PATIENCE,
+                () -> !events(ClusterEvent.Died.class).isEmpty());
         assertThat(events(ClusterEvent.Died.class).getFirst().exitCode()).isEqualTo(KILLED);
         assertThat(cluster.status("etcd2")).isInstanceOf(NodeStatus.Failed.class);
         try (V2Client client = client(cluster.layout().members().getFirst())) {
             client.set("/while/away", "yes");
         }
 
-        Process byHand =
-                new ProcessBuilder("sh", "-c", "exec " + cluster.command("etcd2").shellLine())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("by-hand.log").toFile())
-                        .start();
+        Process byHand = new ProcessBuilder(
+                        "sh", "-c", "exec " + cluster.command("etcd2").shellLine())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("by-hand.log").toFile())
+                .start();
 
         try (V2Client client = client(victim)) {
             awaitHealthy(client);
@@ -131,10 +134,8 @@ class LocalClusterIT {
 
     @Test
     void aSecondOwnerIsRefusedAndToldWhereTheClusterIs() throws Exception {
-        ClusterInUseException refusal =
-                catchThrowableOfType(
-                        ClusterInUseException.class,
-                        () -> LocalCluster.open(folder, NodeRuntime.find(), _ -> {}));
+        ClusterInUseException refusal = catchThrowableOfType(
+                ClusterInUseException.class, () -> LocalCluster.open(folder, NodeRuntime.find(), _ -> {}));
 
         assertThat(refusal.endpoints()).isEqualTo(cluster.layout().endpoints());
     }
@@ -176,11 +177,10 @@ class LocalClusterIT {
         assertThat(cluster.status("etcd3"))
                 .isInstanceOfSatisfying(
                         NodeStatus.Failed.class,
-                        failed ->
-                                assertThat(failed.explain(cluster.layout().member("etcd3")))
-                                        .startsWith("etcd3 ended with status 1: ")
-                                        .endsWith("(log: " + folder.resolve("etcd3.log") + ")")
-                                        .hasLineCount(1));
+                        failed -> assertThat(failed.explain(cluster.layout().member("etcd3")))
+                                .startsWith("etcd3 ended with status 1: ")
+                                .endsWith("(log: " + folder.resolve("etcd3.log") + ")")
+                                .hasLineCount(1));
         try (V2Client client = client(cluster.layout().members().getFirst())) {
             client.set("/with/two", "yes");
         }
@@ -214,17 +214,15 @@ class LocalClusterIT {
     void whatRunsWithoutAMajorityGoesOnAndTheOthersAreStartedLater() throws Exception {
         startAll();
         cluster.stop();
-        List<Integer> ports =
-                Stream.of("etcd2", "etcd3")
-                        .map(name -> cluster.layout().member(name).ports().peerPort())
-                        .toList();
+        List<Integer> ports = Stream.of("etcd2", "etcd3")
+                .map(name -> cluster.layout().member(name).ports().peerPort())
+                .toList();
         try (ServerSocket _ = listen(ports.getFirst());
                 ServerSocket _ = listen(ports.getLast())) {
             startAll();
 
             assertThat(cluster.quorum().sentence())
-                    .isEqualTo(
-                            "1 of 3 members run; without a majority nothing can be read or written");
+                    .isEqualTo("1 of 3 members run; without a majority nothing can be read or written");
             assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Starting.class);
             assertThat(cluster.carryOut(new Order.Start(List.of("etcd1"))))
                     .isEqualTo("etcd1 runs; " + cluster.quorum().sentence());
@@ -248,8 +246,7 @@ class LocalClusterIT {
             case NodeStatus.Running running -> running.pid();
             case NodeStatus.Starting starting -> starting.pid();
             case NodeStatus.Paused paused -> paused.pid();
-            case NodeStatus.Stopped _, NodeStatus.Failed _ ->
-                    throw new AssertionError("not running: " + member);
+            case NodeStatus.Stopped _, NodeStatus.Failed _ -> throw new AssertionError("not running: " + member);
         };
     }
 
@@ -258,30 +255,24 @@ class LocalClusterIT {
     }
 
     private static void awaitHealthy(V2Client client) throws Exception {
-        ClusterFixture.await(
-                "health",
-                PATIENCE,
-                () -> {
-                    try {
-                        return client.health().value() == Health.HEALTHY;
-                    } catch (EtcdException e) {
-                        return false;
-                    }
-                });
+        ClusterFixture.await("health", PATIENCE, () -> {
+            try {
+                return client.health().value() == Health.HEALTHY;
+            } catch (EtcdException e) {
+                return false;
+            }
+        });
     }
 
     /** A member that just came back, or was not asked to write, may be a moment behind. */
     private static void awaitValue(V2Client client, String key, String value) throws Exception {
-        ClusterFixture.await(
-                key,
-                Duration.ofSeconds(20),
-                () -> {
-                    try {
-                        return client.get(key).value().value().orElse("").equals(value);
-                    } catch (EtcdException e) {
-                        return false;
-                    }
-                });
+        ClusterFixture.await(key, Duration.ofSeconds(20), () -> {
+            try {
+                return client.get(key).value().value().orElse("").equals(value);
+            } catch (EtcdException e) {
+                return false;
+            }
+        });
     }
 
     private static ServerSocket listen(int port) throws IOException {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a cluster does without its members' processes; none could be started here. */
 class LocalClusterTest {
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     private LocalCluster cluster;
 
@@ -24,9 +25,7 @@ class LocalClusterTest {
     void openCluster() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
         Path nowhere = temporary.resolve("nowhere");
-        cluster =
-                LocalCluster.open(
-                        folder, new NodeRuntime(nowhere, nowhere, Optional.empty()), event -> {});
+        cluster = LocalCluster.open(folder, new NodeRuntime(nowhere, nowhere, Optional.empty()), event -> {});
     }
 
     @Test
@@ -40,19 +39,15 @@ class LocalClusterTest {
                 .isThrownBy(() -> cluster.start("etcd2"))
                 .withMessageContaining("closed");
         assertThat(cluster.layout().members())
-                .allSatisfy(member ->
-                        assertThat(cluster.status(member.name()))
-                                .isEqualTo(new NodeStatus.Stopped()));
+                .allSatisfy(member -> assertThat(cluster.status(member.name())).isEqualTo(new NodeStatus.Stopped()));
     }
 
     @Test
     void aMemberWhoseClusterIsClosingIsNotStarted() {
         MemberLayout member = cluster.layout().members().getFirst();
         List<ClusterEvent> events = new ArrayList<>();
-        try (V2Client client =
-                new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {
-            NodeProcess process =
-                    new NodeProcess(member, cluster.command(member.name()), client, events::add);
+        try (V2Client client = new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {
+            NodeProcess process = new NodeProcess(member, cluster.command(member.name()), client, events::add);
 
             process.retire();
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LogTailTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path file;
     private LogTail tail;

@@ -13,24 +13,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MachineCheckTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
-    private static final PortProbe ALL_BUSY =
-            new PortProbe() {
-                @Override
-                public boolean isFree(int port) {
-                    return false;
-                }
+    private static final PortProbe ALL_BUSY = new PortProbe() {
+        @Override
+        public boolean isFree(int port) {
+            return false;
+        }
 
-                @Override
-                public Optional<String> holder(int port) {
-                    return Optional.of("nginx (process 7)");
-                }
-            };
+        @Override
+        public Optional<String> holder(int port) {
+            return Optional.of("nginx (process 7)");
+        }
+    };
 
     private List<MachineFinding> ports(PortProbe probe) {
         return new MachineCheck(new KnownCluster(folder), probe)
-                .findings().stream().filter(found -> found.check().startsWith("port")).toList();
+                .findings().stream()
+                        .filter(found -> found.check().startsWith("port"))
+                        .toList();
     }
 
     @Test
@@ -41,11 +43,10 @@ class MachineCheckTest {
                 .extracting(MachineFinding::verdict)
                 .containsOnly(Verdict.WARN);
         assertThat(ports(ALL_BUSY).getFirst())
-                .isEqualTo(
-                        MachineFinding.warn(
-                                "port 2379",
-                                "held by nginx (process 7)",
-                                "Nothing needs to be done: etcd1 takes another one."));
+                .isEqualTo(MachineFinding.warn(
+                        "port 2379",
+                        "held by nginx (process 7)",
+                        "Nothing needs to be done: etcd1 takes another one."));
     }
 
     @Test
@@ -54,22 +55,14 @@ class MachineCheckTest {
 
         assertThat(ports(ALL_BUSY))
                 .extracting(MachineFinding::verdict)
-                .containsExactly(
-                        Verdict.WARN,
-                        Verdict.FAIL,
-                        Verdict.WARN,
-                        Verdict.FAIL,
-                        Verdict.WARN,
-                        Verdict.FAIL);
+                .containsExactly(Verdict.WARN, Verdict.FAIL, Verdict.WARN, Verdict.FAIL, Verdict.WARN, Verdict.FAIL);
     }
 
     @Test
     void aDamagedClusterIsAFailure() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{");
 
-        assertThat(ports(_ -> true))
-                .extracting(MachineFinding::verdict)
-                .containsExactly(Verdict.FAIL);
+        assertThat(ports(_ -> true)).extracting(MachineFinding::verdict).containsExactly(Verdict.FAIL);
     }
 
     @Test

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class MemberChangesIT {
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     private Path folder;
     private ClusterFiles files;
@@ -57,9 +58,8 @@ class MemberChangesIT {
         assertSettled("etcd1", "etcd2", "etcd3", "etcd4");
         assertThat(read("etcd4")).isEqualTo("yes");
         assertThat(events)
-                .contains(
-                        new ClusterEvent.Added(
-                                "etcd4", cluster.layout().member("etcd4").endpoint()));
+                .contains(new ClusterEvent.Added(
+                        "etcd4", cluster.layout().member("etcd4").endpoint()));
 
         // Recorded; the cluster was not told yet.
         restartWith(beginning("etcd4", new Unfinished.Leaving(id("etcd4"))));
@@ -84,30 +84,20 @@ class MemberChangesIT {
         Entry joining = joining("etcd4");
         files.save(files.record().orElseThrow().with(joining));
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
-        try (ServerSocket _ =
-                new ServerSocket(
-                        joining.ports().peerPort(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
+        try (ServerSocket _ = new ServerSocket(joining.ports().peerPort(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
             cluster.start();
             cluster.awaitReady(PATIENCE);
         }
         ClusterFixture.await(
                 "it is told",
                 PATIENCE,
-                () ->
-                        events.stream()
-                                .anyMatch(event ->
-                                        event
-                                                        instanceof
-                                                        ClusterEvent.ChangeUnfinished(
-                                                                var who,
-                                                                var problem)
-                                                && who.equals("etcd4")
-                                                && problem.endsWith(
-                                                        "try 'start etcd4', or give it up with 'remove etcd4'")));
+                () -> events.stream()
+                        .anyMatch(event -> event instanceof ClusterEvent.ChangeUnfinished(var who, var problem)
+                                && who.equals("etcd4")
+                                && problem.endsWith("try 'start etcd4', or give it up with 'remove etcd4'")));
         assertThatThrownBy(() -> cluster.changes().add(Optional.empty()))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage(
-                        "a change of etcd4 is not finished: first use 'start etcd4' or 'remove etcd4'");
+                .hasMessage("a change of etcd4 is not finished: first use 'start etcd4' or 'remove etcd4'");
 
         cluster.changes().remove("etcd4");
 
@@ -133,7 +123,8 @@ class MemberChangesIT {
         }
         for (String name : names) {
             assertThat(cluster.status(name)).isInstanceOf(NodeStatus.Running.class);
-            assertThat(Files.exists(cluster.layout().member(name).dataDirectory())).isTrue();
+            assertThat(Files.exists(cluster.layout().member(name).dataDirectory()))
+                    .isTrue();
         }
     }
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MemberFaultsIT {
     private static final String ANY = "--strict-reconfig-check=false";
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     @Test
     void leadersThatAreKilledInTheMiddleOfAnAddAndOfARemovalLeaveAWholeCluster() throws Exception {
@@ -69,8 +70,7 @@ class MemberFaultsIT {
     }
 
     /** What becomes of it is seen later. */
-    private static void askOnce(
-            ChangingCluster cluster, ChangingCluster.Ship through, ChangingCluster.Ship removed) {
+    private static void askOnce(ChangingCluster cluster, ChangingCluster.Ship through, ChangingCluster.Ship removed) {
         try {
             cluster.send(through, "DELETE", "/v2/members/" + removed.id(), "");
         } catch (IOException e) {
@@ -81,15 +81,12 @@ class MemberFaultsIT {
     }
 
     private static void assertDoesNotComeBack(
-            ChangingCluster cluster,
-            ChangingCluster.Ship removed,
-            List<ChangingCluster.Ship> members)
+            ChangingCluster cluster, ChangingCluster.Ship removed, List<ChangingCluster.Ship> members)
             throws Exception {
         cluster.start(removed, "new", members, ANY);
         assertThat(removed.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(removed.process().exitValue()).isZero();
-        assertThat(cluster.log(removed).strip())
-                .endsWith("the member has been permanently removed from the cluster");
+        assertThat(cluster.log(removed).strip()).endsWith("the member has been permanently removed from the cluster");
     }
 
     @Test
@@ -107,10 +104,9 @@ class MemberFaultsIT {
             ClusterFixture.await(
                     "its new client URL is known",
                     ClusterFixture.PATIENCE,
-                    () ->
-                            cluster.send(other, "GET", "/v2/members", "")
-                                    .body()
-                                    .contains("\"clientURLs\":[\"" + moved.clientUrl() + "\"]"));
+                    () -> cluster.send(other, "GET", "/v2/members", "")
+                            .body()
+                            .contains("\"clientURLs\":[\"" + moved.clientUrl() + "\"]"));
             cluster.kill(members.get(1));
             write(List.of(other, moved), "/two-of-three-must-be-enough");
             cluster.start(members.get(1), "new", members, ANY);
@@ -121,8 +117,7 @@ class MemberFaultsIT {
             cluster.start(moved, "new", members, ANY);
             assertThat(moved.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(moved.process().exitValue()).isEqualTo(1);
-            assertThat(cluster.log(moved))
-                    .contains("member " + moved.id() + " has already been bootstrapped");
+            assertThat(cluster.log(moved)).contains("member " + moved.id() + " has already been bootstrapped");
             // Under a new ID it is welcome.
             cluster.askToRemove(other, moved);
             cluster.add(other, moved);
@@ -143,8 +138,7 @@ class MemberFaultsIT {
     }
 
     /** Through each of these, as soon as it takes it. */
-    private static void write(List<ChangingCluster.Ship> members, String directory)
-            throws Exception {
+    private static void write(List<ChangingCluster.Ship> members, String directory) throws Exception {
         for (ChangingCluster.Ship member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 ClusterFixture.await(

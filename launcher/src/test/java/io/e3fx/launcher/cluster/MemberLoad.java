@@ -85,19 +85,13 @@ final class MemberLoad implements AutoCloseable {
      *
      * @param others may change meanwhile
      */
-    void pollThrough(
-            ChangingCluster.Ship member,
-            CopyOnWriteArrayList<ChangingCluster.Ship> others,
-            long fromIndex) {
+    void pollThrough(ChangingCluster.Ship member, CopyOnWriteArrayList<ChangingCluster.Ship> others, long fromIndex) {
         Watcher watcher = new Watcher("poll at " + member.name(), fromIndex);
         watchers.add(watcher);
         threads.add(Thread.startVirtualThread(() -> poll(watcher, member, others)));
     }
 
-    private void poll(
-            Watcher watcher,
-            ChangingCluster.Ship first,
-            CopyOnWriteArrayList<ChangingCluster.Ship> others) {
+    private void poll(Watcher watcher, ChangingCluster.Ship first, CopyOnWriteArrayList<ChangingCluster.Ship> others) {
         ChangingCluster.Ship ship = first;
         long next = watcher.fromIndex;
         int turn = 0;

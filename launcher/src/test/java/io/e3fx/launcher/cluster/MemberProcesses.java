@@ -29,16 +29,14 @@ public final class MemberProcesses implements AutoCloseable {
      * Founds a cluster of so many members in this folder and waits until all are healthy and the last change of the founding
      * is done, so that no index grows by itself any more.
      */
-    public static MemberProcesses start(Path folder, int count, String... moreFlags)
-            throws Exception {
+    public static MemberProcesses start(Path folder, int count, String... moreFlags) throws Exception {
         List<Integer> free = ClusterFixture.freePorts(2 * count);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);
-        MemberProcesses members =
-                new MemberProcesses(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
+        MemberProcesses members = new MemberProcesses(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
         try {
             members.startAll(List.of(moreFlags));
             return members;
@@ -51,20 +49,18 @@ public final class MemberProcesses implements AutoCloseable {
     private void startAll(List<String> moreFlags) throws Exception {
         NodeRuntime runtime = NodeRuntime.find();
         for (MemberLayout member : layout.members()) {
-            List<String> command = new ArrayList<>(NodeCommand.of(runtime, layout, member).owned());
+            List<String> command =
+                    new ArrayList<>(NodeCommand.of(runtime, layout, member).owned());
             command.addAll(moreFlags);
-            processes.add(
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(member.logFile().toFile())
-                            .start());
+            processes.add(new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(member.logFile().toFile())
+                    .start());
         }
         for (MemberLayout member : layout.members()) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 ClusterFixture.await(
-                        member.name() + " is healthy and founded",
-                        ClusterFixture.PATIENCE,
-                        () -> isReady(client));
+                        member.name() + " is healthy and founded", ClusterFixture.PATIENCE, () -> isReady(client));
             }
         }
     }

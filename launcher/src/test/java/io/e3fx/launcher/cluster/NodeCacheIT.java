@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class NodeCacheIT {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aNodeStartsFromTheCacheUnlessTheJarsHaveChanged() throws Exception {
@@ -33,7 +34,9 @@ final class NodeCacheIT {
         NodeRuntime cached = NodeCache.make(runtime, scratch);
 
         Path file = cached.cache().orElseThrow();
-        assertThat(file).isEqualTo(NodeCache.file(runtime.nodeLib(), runtime.javaHome())).exists();
+        assertThat(file)
+                .isEqualTo(NodeCache.file(runtime.nodeLib(), runtime.javaHome()))
+                .exists();
         assertThat(runtime.nodeLib()).isDirectoryNotContaining("glob:**.config");
         assertThat(versions(cached, "-XX:AOTMode=on", "-Xlog:class+load"))
                 .contains("etcd Version:")
@@ -62,14 +65,13 @@ final class NodeCacheIT {
         NodeRuntime original = NodeRuntime.find();
         Path lib = Files.createDirectory(folder.resolve("lib with spaces"));
         try (Stream<Path> jars = Files.list(original.nodeLib())) {
-            for (Path jar : jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
+            for (Path jar :
+                    jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 Files.copy(jar, lib.resolve(jar.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
         return new NodeRuntime(
-                original.javaHome(),
-                lib.resolve(original.nodeJar().getFileName()),
-                Optional.empty());
+                original.javaHome(), lib.resolve(original.nodeJar().getFileName()), Optional.empty());
     }
 
     /** What a node says of itself, and with these flags the JVM of what it does. */
@@ -77,8 +79,7 @@ final class NodeCacheIT {
         List<String> command = new ArrayList<>(runtime.command(List.of("--version")));
         command.addAll(1, List.of(flags));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(printed).isZero();
         return printed;
     }

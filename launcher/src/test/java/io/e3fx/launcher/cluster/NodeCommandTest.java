@@ -18,10 +18,7 @@ class NodeCommandTest {
     private static final Path STAY = Path.of("stay");
 
     private static final NodeRuntime RUNTIME =
-            new NodeRuntime(
-                    Path.of("/opt/jdk 25"),
-                    Path.of("/opt/it's/lib/node/node-1.jar"),
-                    Optional.empty());
+            new NodeRuntime(Path.of("/opt/jdk 25"), Path.of("/opt/it's/lib/node/node-1.jar"), Optional.empty());
 
     @Test
     void aMemberIsStartedWithEtcdsFlags() {
@@ -69,50 +66,27 @@ class NodeCommandTest {
     @Test
     void aMemberStartsWithTheCacheWhereThereIsOne() {
         assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of("--name", "x")))
-                .containsSubsequence(
-                        "-XX:-AOTReplayTraining",
-                        "-XX:AOTCache=/opt/node.aot",
-                        "-jar",
-                        "--name",
-                        "x");
+                .containsSubsequence("-XX:-AOTReplayTraining", "-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
     }
 
     @Test
     void theLaunchersOwnMembersEndWithIt() {
         assertThat(command().owned())
                 .containsSubsequence(command().arguments())
-                .endsWith(
-                        "--exit-on-stdin-close",
-                        "--stay-file",
-                        "/data/default/stay",
-                        "--fault-injection");
+                .endsWith("--exit-on-stdin-close", "--stay-file", "/data/default/stay", "--fault-injection");
     }
 
     @Test
     void aLineForAPosixShellQuotesWhatNeedsIt() {
-        assertThat(
-                        new NodeCommand(
-                                        List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"),
-                                        STAY)
-                                .posixLine())
+        assertThat(new NodeCommand(List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"), STAY).posixLine())
                 .isEqualTo("a 'b c' 'it'\\''s' '*' '$x' '' 'ü' k=v,w:/x");
     }
 
     @Test
     void aPosixShellReadsTheLineBack() throws Exception {
-        List<String> arguments =
-                List.of(
-                        "printf",
-                        "%s\\n",
-                        "a b",
-                        "it's \"so\"",
-                        "$HOME `x` \\ *",
-                        "",
-                        "ü;|&<>()#!~");
+        List<String> arguments = List.of("printf", "%s\\n", "a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~");
 
-        Process shell =
-                new ProcessBuilder("sh", "-c", new NodeCommand(arguments, STAY).posixLine())
-                        .start();
+        Process shell = new ProcessBuilder("sh", "-c", new NodeCommand(arguments, STAY).posixLine()).start();
         String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(shell.waitFor()).isZero();
@@ -122,16 +96,8 @@ class NodeCommandTest {
 
     @Test
     void aLineForCmdQuotesWithDoubleQuotes() {
-        assertThat(
-                        new NodeCommand(
-                                        List.of(
-                                                "C:\\jdk 25\\bin\\java.exe",
-                                                "-cp",
-                                                "C:\\lib\\*",
-                                                "--name",
-                                                "etcd1"),
-                                        STAY)
-                                .windowsLine())
+        assertThat(new NodeCommand(List.of("C:\\jdk 25\\bin\\java.exe", "-cp", "C:\\lib\\*", "--name", "etcd1"), STAY)
+                        .windowsLine())
                 .isEqualTo("\"C:\\jdk 25\\bin\\java.exe\" -cp \"C:\\lib\\*\" --name etcd1");
     }
 
@@ -139,8 +105,7 @@ class NodeCommandTest {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ports.put("etcd2", new MemberPorts(22379, 22380));
-        ClusterLayout layout =
-                ClusterLayout.of(Path.of("/data/default"), ClusterRecord.founding(ports));
+        ClusterLayout layout = ClusterLayout.of(Path.of("/data/default"), ClusterRecord.founding(ports));
         return NodeCommand.of(RUNTIME, layout, layout.members().get(1));
     }
 }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeLogTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path file;
     private NodeLog log;

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnerPortTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private final List<Order> carriedOut = new CopyOnWriteArrayList<>();
     private ClusterFiles files;
@@ -153,7 +154,8 @@ class OwnerPortTest {
     void theOwnerOfAnotherClusterIsNotTakenForOne() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
-        Files.writeString(files.orders(), link.port() + " " + "0".repeat(link.secret().length()));
+        Files.writeString(
+                files.orders(), link.port() + " " + "0".repeat(link.secret().length()));
 
         assertThat(OwnerLink.find(files)).isEmpty();
         assertThat(OwnerLink.isOwned(files)).isFalse();

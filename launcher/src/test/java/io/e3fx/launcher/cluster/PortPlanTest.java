@@ -59,8 +59,7 @@ class PortPlanTest {
     void whenEveryCandidateIsBusyItSaysSo() {
         assertThatThrownBy(() -> PortPlan.founding(usual(), OtherClusterPorts.NONE, _ -> false))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage(
-                        "no free port for etcd1 from 1379 to 2729: stop a program that uses one");
+                .hasMessage("no free port for etcd1 from 1379 to 2729: stop a program that uses one");
     }
 
     @Test
@@ -74,8 +73,7 @@ class PortPlanTest {
         expected.put("etcd3", new MemberPorts(32389, 32380));
         assertThat(plan.ports()).isEqualTo(expected);
         assertThat(plan.shifts())
-                .containsExactly(
-                        new PortShifted("etcd3", PortUse.CLIENT, 32379, 32389, Optional.empty()));
+                .containsExactly(new PortShifted("etcd3", PortUse.CLIENT, 32379, 32389, Optional.empty()));
     }
 
     @Test
@@ -87,10 +85,7 @@ class PortPlanTest {
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 
         assertThat(twice.withPorts(again(twice, busy()))).isEqualTo(founded);
-        assertThat(
-                        twice.withPorts(
-                                PortPlan.restarting(
-                                        twice, List.of("etcd1"), otherPorts("a", usual()), busy())))
+        assertThat(twice.withPorts(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy())))
                 .isEqualTo(twice);
     }
 
@@ -100,9 +95,7 @@ class PortPlanTest {
 
     @Test
     void oneMoreMemberTakesTheUsualPortsOfItsNameBesideUsualOnes() throws Exception {
-        PortPlan plan =
-                PortPlan.joining(
-                        ClusterRecord.founding(usual()), "etcd4", OtherClusterPorts.NONE, busy());
+        PortPlan plan = PortPlan.joining(ClusterRecord.founding(usual()), "etcd4", OtherClusterPorts.NONE, busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42379, 42380)));
         assertThat(plan.shifts()).isEmpty();
@@ -114,26 +107,16 @@ class PortPlanTest {
         others.put("a", new MemberPorts(4021, 4032));
         others.put("b", new MemberPorts(4001, 4022));
 
-        PortPlan plan =
-                PortPlan.joining(
-                        ClusterRecord.founding(others),
-                        "etcd1",
-                        OtherClusterPorts.NONE,
-                        busy(4011));
+        PortPlan plan = PortPlan.joining(ClusterRecord.founding(others), "etcd1", OtherClusterPorts.NONE, busy(4011));
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd1", new MemberPorts(4031, 4042)));
-        assertThat(plan.shifts())
-                .contains(new PortShifted("etcd1", PortUse.CLIENT, 4011, 4031, Optional.empty()));
+        assertThat(plan.shifts()).contains(new PortShifted("etcd1", PortUse.CLIENT, 4011, 4031, Optional.empty()));
     }
 
     @Test
     void portsOfMembersThatAreNotToBeStartedAreNotLookedAt() throws Exception {
-        PortPlan plan =
-                PortPlan.restarting(
-                        ClusterRecord.founding(usual()),
-                        List.of("etcd3"),
-                        OtherClusterPorts.NONE,
-                        busy(2379, 22380, 32379));
+        PortPlan plan = PortPlan.restarting(
+                ClusterRecord.founding(usual()), List.of("etcd3"), OtherClusterPorts.NONE, busy(2379, 22380, 32379));
 
         SequencedMap<String, MemberPorts> expected = usual();
         expected.put("etcd3", new MemberPorts(32389, 32380));
@@ -150,8 +133,7 @@ class PortPlanTest {
         expected.put("etcd2", new MemberPorts(22389, 22390));
         expected.put("etcd3", new MemberPorts(32389, 32390));
         assertThat(plan.ports()).isEqualTo(expected);
-        assertThat(plan.shifts())
-                .containsExactly(new PortsOfOther(2379, "a", List.of(2399, 22389, 32389)));
+        assertThat(plan.shifts()).containsExactly(new PortsOfOther(2379, "a", List.of(2399, 22389, 32389)));
     }
 
     @Test
@@ -159,9 +141,7 @@ class PortPlanTest {
         SequencedMap<String, MemberPorts> other = new LinkedHashMap<>();
         other.put("etcd4", new MemberPorts(42379, 42380));
 
-        PortPlan plan =
-                PortPlan.joining(
-                        ClusterRecord.founding(usual()), "etcd4", otherPorts("a", other), busy());
+        PortPlan plan = PortPlan.joining(ClusterRecord.founding(usual()), "etcd4", otherPorts("a", other), busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42389, 42390)));
         assertThat(plan.shifts()).containsExactly(new PortsOfOther(42379, "a", List.of(42389)));
@@ -169,13 +149,9 @@ class PortPlanTest {
 
     @Test
     void aClusterKeepsItsPortsAlsoWhereAnotherHasThemToo() throws Exception {
-        assertThat(
-                        PortPlan.restarting(
-                                        ClusterRecord.founding(usual()),
-                                        usual().keySet(),
-                                        otherPorts("a", usual()),
-                                        busy())
-                                .ports())
+        assertThat(PortPlan.restarting(
+                                ClusterRecord.founding(usual()), usual().keySet(), otherPorts("a", usual()), busy())
+                        .ports())
                 .isEqualTo(usual());
     }
 
@@ -192,11 +168,8 @@ class PortPlanTest {
         }
         assertThat(owners).hasSize(127 * 6);
 
-        OtherClusterPorts full =
-                new OtherClusterPorts(
-                        IntStream.rangeClosed(1, 65_535)
-                                .boxed()
-                                .collect(Collectors.toMap(port -> port, _ -> "c")));
+        OtherClusterPorts full = new OtherClusterPorts(
+                IntStream.rangeClosed(1, 65_535).boxed().collect(Collectors.toMap(port -> port, _ -> "c")));
         assertThatThrownBy(() -> PortPlan.founding(usual(), full, busy()))
                 .hasMessageEndingWith(
                         ": stop a program that uses one, or forget a cluster with 'e3fx reset NAME --forget'");
@@ -204,8 +177,7 @@ class PortPlanTest {
 
     @Test
     void portsAreTriedAgainstTheSystem() throws Exception {
-        try (var socket =
-                new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
+        try (var socket = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(PortProbe.ofLoopback().isFree(socket.getLocalPort())).isFalse();
         }
     }
@@ -213,8 +185,7 @@ class PortPlanTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void theProgramThatHasAPortIsNamed() throws Exception {
-        try (var socket =
-                new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
+        try (var socket = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(PortProbe.ofLoopback().holder(socket.getLocalPort()))
                     .contains("java (process " + ProcessHandle.current().pid() + ")");
         }
@@ -229,13 +200,9 @@ class PortPlanTest {
         return ports;
     }
 
-    private static PortPlan restarting(
-            SequencedMap<String, MemberPorts> remembered, PortProbe probe) throws Exception {
+    private static PortPlan restarting(SequencedMap<String, MemberPorts> remembered, PortProbe probe) throws Exception {
         return PortPlan.restarting(
-                ClusterRecord.founding(remembered),
-                remembered.keySet(),
-                OtherClusterPorts.NONE,
-                probe);
+                ClusterRecord.founding(remembered), remembered.keySet(), OtherClusterPorts.NONE, probe);
     }
 
     private static OtherClusterPorts otherPorts(String name, Map<String, MemberPorts> members) {

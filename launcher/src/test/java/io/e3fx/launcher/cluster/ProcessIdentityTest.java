@@ -24,14 +24,16 @@ class ProcessIdentityTest {
     void itIsFoundAfterTheClockWasSet() {
         Instant otherwise = SELF.startedAt().plus(Duration.ofHours(3));
 
-        assertThat(new ProcessIdentity(SELF.pid(), otherwise, SELF.birth()).find()).isPresent();
+        assertThat(new ProcessIdentity(SELF.pid(), otherwise, SELF.birth()).find())
+                .isPresent();
     }
 
     @Test
     void oneThatBeganAtAnotherTimeIsAnother() {
         Instant earlier = SELF.startedAt().minus(Duration.ofHours(1));
 
-        assertThat(new ProcessIdentity(SELF.pid(), earlier, Optional.empty()).find()).isEmpty();
+        assertThat(new ProcessIdentity(SELF.pid(), earlier, Optional.empty()).find())
+                .isEmpty();
         assertThat(new ProcessIdentity(SELF.pid(), SELF.startedAt(), Optional.of("boot/1")).find())
                 .isEmpty();
     }
@@ -40,10 +42,10 @@ class ProcessIdentityTest {
     @EnabledOnOs(OS.LINUX)
     void oneThatHasEndedAndThatNobodyHasLookedAfterIsNotFound() throws Exception {
         // The shell becomes a program that does not care for its child.
-        Process parent =
-                new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
+        Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
         try (BufferedReader out = parent.inputReader()) {
-            ProcessHandle child = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+            ProcessHandle child =
+                    ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
             ProcessIdentity identity = ProcessIdentity.of(child);
             assertThat(identity.find()).isPresent();
 

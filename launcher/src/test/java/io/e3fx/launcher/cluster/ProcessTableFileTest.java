@@ -12,14 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProcessTableFileTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** It has left the process running, and still sees it end when the next owner stops it. */
     @Test
     void anOwnerThatHasGivenUpDoesNotOverwriteWhatTheNextOneNotes() {
         ClusterFiles files = new ClusterFiles(folder);
         ProcessTableFile first = new ProcessTableFile(files);
-        first.note(new ClusterEvent.ProcessStarted("etcd1", ProcessHandle.current().pid()));
+        first.note(
+                new ClusterEvent.ProcessStarted("etcd1", ProcessHandle.current().pid()));
         first.close();
         ProcessTableFile next = new ProcessTableFile(files);
         next.note(new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
@@ -27,7 +29,6 @@ class ProcessTableFileTest {
         next.note(new ClusterEvent.Stopped("etcd1"));
         first.note(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
 
-        assertThat(files.runs().run("etcd1").flatMap(Run::end))
-                .contains(new End(true, OptionalInt.empty()));
+        assertThat(files.runs().run("etcd1").flatMap(Run::end)).contains(new End(true, OptionalInt.empty()));
     }
 }

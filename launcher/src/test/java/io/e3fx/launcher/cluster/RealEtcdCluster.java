@@ -26,11 +26,10 @@ public final class RealEtcdCluster implements AutoCloseable {
     /** Whether there is one on the path. */
     public static boolean isInstalled() throws InterruptedException {
         try {
-            Process version =
-                    new ProcessBuilder("etcd", "--version")
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process version = new ProcessBuilder("etcd", "--version")
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return version.waitFor() == 0;
         } catch (IOException e) {
             return false;
@@ -44,10 +43,9 @@ public final class RealEtcdCluster implements AutoCloseable {
      */
     public static RealEtcdCluster start(Path folder) throws Exception {
         List<Integer> ports = ClusterFixture.freePorts(2 * MEMBERS);
-        List<Endpoint> endpoints =
-                ports.subList(MEMBERS, 2 * MEMBERS).stream()
-                        .map(port -> Endpoint.parse(url(port)))
-                        .toList();
+        List<Endpoint> endpoints = ports.subList(MEMBERS, 2 * MEMBERS).stream()
+                .map(port -> Endpoint.parse(url(port)))
+                .toList();
         RealEtcdCluster cluster = new RealEtcdCluster(endpoints);
         try {
             Files.createDirectories(folder);
@@ -92,27 +90,25 @@ public final class RealEtcdCluster implements AutoCloseable {
     }
 
     private static ProcessBuilder member(int place, Path folder, List<Integer> ports) {
-        String founders =
-                IntStream.range(0, MEMBERS)
-                        .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
-                        .collect(Collectors.joining(","));
+        String founders = IntStream.range(0, MEMBERS)
+                .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
+                .collect(Collectors.joining(","));
         String name = name(place);
         String peer = url(ports.get(place));
         String client = url(ports.get(MEMBERS + place));
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                "etcd",
-                                "--enable-v2=true",
-                                "--name=" + name,
-                                "--data-dir=" + folder.resolve(name),
-                                "--listen-peer-urls=" + peer,
-                                "--initial-advertise-peer-urls=" + peer,
-                                "--listen-client-urls=" + client,
-                                "--advertise-client-urls=" + client,
-                                "--initial-cluster=" + founders,
-                                "--log-level=error")
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve(name + ".log").toFile());
+        ProcessBuilder builder = new ProcessBuilder(
+                        "etcd",
+                        "--enable-v2=true",
+                        "--name=" + name,
+                        "--data-dir=" + folder.resolve(name),
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--initial-cluster=" + founders,
+                        "--log-level=error")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(name + ".log").toFile());
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
         return builder;
     }

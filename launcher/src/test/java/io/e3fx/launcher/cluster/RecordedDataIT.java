@@ -43,7 +43,8 @@ class RecordedDataIT {
             ClientOptions.defaults().withCredentials(new Credentials("root", "secret"));
     private static final ByteSequence V3_VALUE = bytes("of the newest format");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "three"})
@@ -72,11 +73,13 @@ class RecordedDataIT {
         }
     }
 
-    private static void assertV3Whole(MemberLayout asked, List<MemberLayout> written)
-            throws Exception {
+    private static void assertV3Whole(MemberLayout asked, List<MemberLayout> written) throws Exception {
         try (Client client = v3(asked)) {
             for (MemberLayout member : written) {
-                assertThat(client.getKVClient().get(bytes(member.name())).get(30, SECONDS).getKvs())
+                assertThat(client.getKVClient()
+                                .get(bytes(member.name()))
+                                .get(30, SECONDS)
+                                .getKvs())
                         .extracting(KeyValue::getValue)
                         .containsExactly(V3_VALUE);
             }
@@ -93,15 +96,14 @@ class RecordedDataIT {
 
     /** With all that was written: what is behind it in the log then has none of that. */
     private static void takeSnapshot(MemberLayout member) throws Exception {
-        String token =
-                Files.readString(member.dataDirectory().resolve("member").resolve("admin-token"));
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(member.endpoint() + "/e3fx/v1/admin/snapshot"))
-                        .header("Authorization", "Bearer " + token.strip())
-                        .POST(HttpRequest.BodyPublishers.noBody())
-                        .build();
+        String token = Files.readString(member.dataDirectory().resolve("member").resolve("admin-token"));
+        HttpRequest request = HttpRequest.newBuilder(URI.create(member.endpoint() + "/e3fx/v1/admin/snapshot"))
+                .header("Authorization", "Bearer " + token.strip())
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
                     .isEqualTo(200);
         }
     }
@@ -111,21 +113,17 @@ class RecordedDataIT {
             assertThat(get(client, "/")).isEqualTo(tree);
             assertThat(get(client, "/app/_hidden")).contains("\"value\":\"unseen\"");
             assertThat(get(client, "/app/soon")).contains("\"errorCode\":100");
-            assertThat(client.auth().users().value())
-                    .extracting(User::name)
-                    .containsExactly("ann", "root");
+            assertThat(client.auth().users().value()).extracting(User::name).containsExactly("ann", "root");
         }
     }
 
     /** The seconds that are left are not the same. */
     private static String get(V2Client client, String key) throws Exception {
-        RawRequest request =
-                new RawRequest(
-                        "GET",
-                        "/v2/keys" + key,
-                        new TreeMap<>(
-                                Map.of("recursive", "true", "sorted", "true", "quorum", "true")),
-                        Optional.empty());
+        RawRequest request = new RawRequest(
+                "GET",
+                "/v2/keys" + key,
+                new TreeMap<>(Map.of("recursive", "true", "sorted", "true", "quorum", "true")),
+                Optional.empty());
         return client.send(request).body().replaceFirst(",\"ttl\":\\d+", "");
     }
 
@@ -136,8 +134,7 @@ class RecordedDataIT {
     }
 
     private void unpack(String name) throws IOException {
-        try (ZipInputStream in =
-                new ZipInputStream(RecordedDataIT.class.getResourceAsStream("/format-1/" + name))) {
+        try (ZipInputStream in = new ZipInputStream(RecordedDataIT.class.getResourceAsStream("/format-1/" + name))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
                 Files.createDirectories(file.getParent());

@@ -37,16 +37,14 @@ public final class StartedMembers implements AutoCloseable {
     }
 
     /** Starts them on free ports, one right after the other, in a new folder; their output goes to files in it. */
-    public static StartedMembers start(Program program, Path folder)
-            throws ClusterException, IOException {
+    public static StartedMembers start(Program program, Path folder) throws ClusterException, IOException {
         List<Integer> free = ClusterFixture.freePorts(2 * MEMBERS);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         for (int i = 0; i < MEMBERS; i++) {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);
-        StartedMembers members =
-                new StartedMembers(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
+        StartedMembers members = new StartedMembers(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
         for (MemberLayout member : members.layout.members()) {
             members.commands.add(command(program, members.layout, member));
         }
@@ -54,8 +52,8 @@ public final class StartedMembers implements AutoCloseable {
         return members;
     }
 
-    private static ProcessBuilder command(
-            Program program, ClusterLayout layout, MemberLayout member) throws ClusterException {
+    private static ProcessBuilder command(Program program, ClusterLayout layout, MemberLayout member)
+            throws ClusterException {
         List<String> ours = NodeCommand.of(NodeRuntime.find(), layout, member).arguments();
         List<String> command = new ArrayList<>();
         switch (program) {
@@ -65,11 +63,10 @@ public final class StartedMembers implements AutoCloseable {
                 command.addAll(ours.subList(ours.indexOf("--name"), ours.size()));
             }
         }
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(member.logFile().toFile()));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(member.logFile().toFile()));
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
         return builder;
     }

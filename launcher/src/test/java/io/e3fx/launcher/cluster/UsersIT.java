@@ -28,23 +28,19 @@ class UsersIT {
     private static final String ANN_LATER = "ann:the second password of ann";
     private static final String ANN_WRONG = "ann:a wrong password of ann";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
     void userOfOneMemberIsKnownToAllAndPasswordsAreInNoFile() throws Exception {
-        try (MemberProcesses members =
-                MemberProcesses.start(folder, 3, "--snapshot-count=20", "--log-level=debug")) {
+        try (MemberProcesses members = MemberProcesses.start(folder, 3, "--snapshot-count=20", "--log-level=debug")) {
             List<URI> urls = members.clientUrls();
             put(urls.get(0), "/v2/auth/users/root", user(ROOT, ""), "");
             put(urls.get(0), "/v2/auth/users/ann", user(ANN, ",\"roles\":[\"r\"]"), "");
             String all = "{\"kv\":{\"read\":[\"/a*\"],\"write\":[\"/a*\"]}}";
-            put(
-                    urls.get(1),
-                    "/v2/auth/roles/r",
-                    "{\"role\":\"r\",\"permissions\":" + all + "}",
-                    "");
+            put(urls.get(1), "/v2/auth/roles/r", "{\"role\":\"r\",\"permissions\":" + all + "}", "");
             put(
                     urls.get(1),
                     "/v2/auth/roles/guest",
@@ -71,9 +67,7 @@ class UsersIT {
 
         List<Path> files = filesBelow(folder);
         assertThat(files).anySatisfy(file -> assertHolds(file, "$2b$10$"));
-        assertThat(files)
-                .as("a snapshot was taken")
-                .anySatisfy(file -> assertHolds(file, "e3fx-snap"));
+        assertThat(files).as("a snapshot was taken").anySatisfy(file -> assertHolds(file, "e3fx-snap"));
         assertThat(files).allSatisfy(UsersIT::assertHoldsNoPassword);
     }
 
@@ -122,9 +116,9 @@ class UsersIT {
                 .statusCode();
     }
 
-    private void put(URI url, String path, String body, String who)
-            throws IOException, InterruptedException {
-        HttpRequest request = request(url, path, who).PUT(BodyPublishers.ofString(body)).build();
+    private void put(URI url, String path, String body, String who) throws IOException, InterruptedException {
+        HttpRequest request =
+                request(url, path, who).PUT(BodyPublishers.ofString(body)).build();
         assertThat(http.send(request, BodyHandlers.ofString()))
                 .satisfies(answer ->
                         assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));

@@ -36,7 +36,8 @@ class V3KilledMembersIT {
     /** Members that start again begin with a snapshot. */
     private static final String[] FLAGS = {"--snapshot-count", "50"};
 
-    @TempDir private Path temporary;
+    @TempDir
+    private Path temporary;
 
     private ChangingCluster cluster;
     private List<ChangingCluster.Ship> members;
@@ -97,15 +98,11 @@ class V3KilledMembersIT {
     }
 
     private void watchAll() {
-        members.forEach(member ->
-                watchers.add(
-                        new V3Watcher(
-                                connect(member),
-                                change -> {
-                                    if (change.type() == EventType.DELETE) {
-                                        leases.ended(change.key());
-                                    }
-                                })));
+        members.forEach(member -> watchers.add(new V3Watcher(connect(member), change -> {
+            if (change.type() == EventType.DELETE) {
+                leases.ended(change.key());
+            }
+        })));
     }
 
     private ChangingCluster.Ship otherThan(ChangingCluster.Ship member) {
@@ -131,8 +128,7 @@ class V3KilledMembersIT {
 
     private void awaitWrites() throws Exception {
         int before = load.acknowledged.size();
-        ClusterFixture.await(
-                "writes go on", PATIENCE, () -> load.acknowledged.size() > before + 50);
+        ClusterFixture.await("writes go on", PATIENCE, () -> load.acknowledged.size() > before + 50);
     }
 
     private void assertNothingIsLost() throws Exception {
@@ -173,37 +169,32 @@ class V3KilledMembersIT {
                     .as("from %s to %s", history.get(i - 1), history.get(i))
                     .isIn(0L, 1L);
         }
-        Map<Boolean, List<String>> counted =
-                history.stream()
-                        .filter(change -> change.type() == EventType.PUT)
-                        .collect(
-                                Collectors.partitioningBy(
-                                        change -> change.key().equals(V3Load.COUNTER),
-                                        Collectors.mapping(Change::value, Collectors.toList())));
+        Map<Boolean, List<String>> counted = history.stream()
+                .filter(change -> change.type() == EventType.PUT)
+                .collect(Collectors.partitioningBy(
+                        change -> change.key().equals(V3Load.COUNTER),
+                        Collectors.mapping(Change::value, Collectors.toList())));
         assertThat(counted.get(true))
-                .isEqualTo(
-                        IntStream.rangeClosed(1, counted.get(true).size())
-                                .mapToObj(Integer::toString)
-                                .toList());
+                .isEqualTo(IntStream.rangeClosed(1, counted.get(true).size())
+                        .mapToObj(Integer::toString)
+                        .toList());
         assertThat(counted.get(false)).doesNotHaveDuplicates();
     }
 
     private static RangeResponse everything(ManagedChannel member, long revision) {
         return KVGrpc.newBlockingStub(member)
-                .range(
-                        RangeRequest.newBuilder()
-                                .setKey(V3Watcher.ALL)
-                                .setRangeEnd(V3Watcher.ALL)
-                                .setRevision(revision)
-                                .build());
+                .range(RangeRequest.newBuilder()
+                        .setKey(V3Watcher.ALL)
+                        .setRangeEnd(V3Watcher.ALL)
+                        .setRevision(revision)
+                        .build());
     }
 
     private static Map<String, String> keys(RangeResponse everything) {
         return everything.getKvsList().stream()
-                .collect(
-                        Collectors.toMap(
-                                pair -> pair.getKey().toString(UTF_8),
-                                pair -> pair.getValue().toString(UTF_8)));
+                .collect(Collectors.toMap(
+                        pair -> pair.getKey().toString(UTF_8),
+                        pair -> pair.getValue().toString(UTF_8)));
     }
 
     private static Map<String, String> keys(List<Change> history) {

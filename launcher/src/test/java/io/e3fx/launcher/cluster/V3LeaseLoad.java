@@ -48,10 +48,9 @@ final class V3LeaseLoad implements AutoCloseable {
 
     V3LeaseLoad(List<ManagedChannel> members, int clients) {
         this.members = List.copyOf(members);
-        this.clients =
-                IntStream.range(0, clients)
-                        .mapToObj(_ -> Thread.startVirtualThread(this::hold))
-                        .toList();
+        this.clients = IntStream.range(0, clients)
+                .mapToObj(_ -> Thread.startVirtualThread(this::hold))
+                .toList();
     }
 
     /** Somebody saw that this key is gone. */
@@ -79,9 +78,10 @@ final class V3LeaseLoad implements AutoCloseable {
             LeaseTimeToLiveRequest question =
                     LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
             return members.stream()
-                    .allMatch(member ->
-                            LeaseGrpc.newBlockingStub(member).leaseTimeToLive(question).getTTL()
-                                    == NO_LEASE);
+                    .allMatch(member -> LeaseGrpc.newBlockingStub(member)
+                                    .leaseTimeToLive(question)
+                                    .getTTL()
+                            == NO_LEASE);
         });
         return granted.isEmpty();
     }
@@ -99,17 +99,16 @@ final class V3LeaseLoad implements AutoCloseable {
 
     private void holdOne() {
         long start = System.nanoTime();
-        long lease =
-                leases().leaseGrant(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
-                        .getID();
+        long lease = leases().leaseGrant(
+                        LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
+                .getID();
         granted.add(lease);
         String key = KEYS + Long.toHexString(lease);
         safeUntilNanos.put(key, start + TimeUnit.SECONDS.toNanos(TTL_SECONDS));
         try {
-            var _ =
-                    KVGrpc.newBlockingStub(member())
-                            .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
-                            .put(V3Load.put(key, key).toBuilder().setLease(lease).build());
+            var _ = KVGrpc.newBlockingStub(member())
+                    .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
+                    .put(V3Load.put(key, key).toBuilder().setLease(lease).build());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 ended(key);
@@ -129,41 +128,38 @@ final class V3LeaseLoad implements AutoCloseable {
         kept.incrementAndGet();
         if (lease % 2 == 0) {
             safeUntilNanos.remove(key);
-            var _ = leases().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+            var _ = leases().leaseRevoke(
+                            LeaseRevokeRequest.newBuilder().setID(lease).build());
         }
     }
 
     private long renew(long lease) {
         CompletableFuture<Long> ttlSeconds = new CompletableFuture<>();
-        StreamObserver<LeaseKeepAliveRequest> requests =
-                LeaseGrpc.newStub(member())
-                        .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
-                        .leaseKeepAlive(
-                                new StreamObserver<>() {
-                                    @Override
-                                    public void onNext(LeaseKeepAliveResponse answer) {
-                                        ttlSeconds.complete(answer.getTTL());
-                                    }
+        StreamObserver<LeaseKeepAliveRequest> requests = LeaseGrpc.newStub(member())
+                .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
+                .leaseKeepAlive(new StreamObserver<>() {
+                    @Override
+                    public void onNext(LeaseKeepAliveResponse answer) {
+                        ttlSeconds.complete(answer.getTTL());
+                    }
 
-                                    @Override
-                                    public void onError(Throwable failure) {
-                                        ttlSeconds.completeExceptionally(failure);
-                                    }
+                    @Override
+                    public void onError(Throwable failure) {
+                        ttlSeconds.completeExceptionally(failure);
+                    }
 
-                                    @Override
-                                    public void onCompleted() {
-                                        ttlSeconds.completeExceptionally(
-                                                new IllegalStateException("no answer"));
-                                    }
-                                });
+                    @Override
+                    public void onCompleted() {
+                        ttlSeconds.completeExceptionally(new IllegalStateException("no answer"));
+                    }
+                });
         requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
         requests.onCompleted();
         return ttlSeconds.join();
     }
 
     private LeaseGrpc.LeaseBlockingStub leases() {
-        return LeaseGrpc.newBlockingStub(member())
-                .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        return LeaseGrpc.newBlockingStub(member()).withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
 
     private ManagedChannel member() {

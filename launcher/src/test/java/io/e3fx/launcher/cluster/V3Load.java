@@ -47,22 +47,17 @@ final class V3Load implements AutoCloseable {
 
     /** Puts, deletes and counts through this member, until there is {@link #enough}. */
     void writeThrough(String member, ManagedChannel channel) {
-        writers.add(
-                Thread.startVirtualThread(() -> {
-                    for (int i = 0; !enough.get(); i++) {
-                        try {
-                            write(
-                                    KVGrpc.newBlockingStub(channel)
-                                            .withDeadlineAfter(10, TimeUnit.SECONDS),
-                                    member,
-                                    i);
-                        } catch (StatusRuntimeException e) {
-                            // Not acknowledged: it may be there or not.
-                            channel.resetConnectBackoff();
-                        }
-                        LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
-                    }
-                }));
+        writers.add(Thread.startVirtualThread(() -> {
+            for (int i = 0; !enough.get(); i++) {
+                try {
+                    write(KVGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS), member, i);
+                } catch (StatusRuntimeException e) {
+                    // Not acknowledged: it may be there or not.
+                    channel.resetConnectBackoff();
+                }
+                LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
+            }
+        }));
     }
 
     private void write(KVGrpc.KVBlockingStub keys, String member, int turn) {
@@ -70,9 +65,8 @@ final class V3Load implements AutoCloseable {
         switch (turn % 4) {
             case 0 -> count(keys, member + "-" + turn);
             case 1 -> {
-                DeleteRangeResponse done =
-                        keys.deleteRange(
-                                DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
+                DeleteRangeResponse done = keys.deleteRange(
+                        DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
                 if (done.getDeleted() > 0) {
                     acknowledge(done.getHeader().getRevision(), EventType.DELETE, key, "");
                 }
@@ -88,24 +82,21 @@ final class V3Load implements AutoCloseable {
     /** One more, if nobody else has counted since it was read. */
     private void count(KVGrpc.KVBlockingStub keys, String by) {
         long acknowledgedBefore = newestRevision.get();
-        RangeResponse read = keys.range(RangeRequest.newBuilder().setKey(bytes(COUNTER)).build());
+        RangeResponse read =
+                keys.range(RangeRequest.newBuilder().setKey(bytes(COUNTER)).build());
         if (read.getHeader().getRevision() < acknowledgedBefore) {
             oldReads.add(by + " read " + read + " after revision " + acknowledgedBefore);
         }
         KeyValue counter = read.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : read.getKvs(0);
         String value = Integer.toString(counter.getValue().isEmpty() ? 1 : 1 + number(counter));
-        TxnResponse done =
-                keys.txn(
-                        TxnRequest.newBuilder()
-                                .addCompare(
-                                        Compare.newBuilder()
-                                                .setKey(bytes(COUNTER))
-                                                .setTarget(Compare.CompareTarget.MOD)
-                                                .setModRevision(counter.getModRevision()))
-                                .addSuccess(
-                                        RequestOp.newBuilder().setRequestPut(put(COUNTER, value)))
-                                .addSuccess(RequestOp.newBuilder().setRequestPut(put("by", by)))
-                                .build());
+        TxnResponse done = keys.txn(TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(bytes(COUNTER))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(counter.getModRevision()))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put(COUNTER, value)))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put("by", by)))
+                .build());
         if (done.getSucceeded()) {
             long revision = done.getHeader().getRevision();
             acknowledge(revision, EventType.PUT, COUNTER, value);

@@ -55,7 +55,9 @@ final class V3Watcher implements AutoCloseable {
     /** All that it was told up to this revision, in this order. */
     List<Change> changes(long revision) {
         synchronized (changes) {
-            return changes.stream().filter(change -> change.revision() <= revision).toList();
+            return changes.stream()
+                    .filter(change -> change.revision() <= revision)
+                    .toList();
         }
     }
 
@@ -70,12 +72,11 @@ final class V3Watcher implements AutoCloseable {
     }
 
     private void watch() {
-        WatchCreateRequest all =
-                WatchCreateRequest.newBuilder()
-                        .setKey(ALL)
-                        .setRangeEnd(ALL)
-                        .setStartRevision(next)
-                        .build();
+        WatchCreateRequest all = WatchCreateRequest.newBuilder()
+                .setKey(ALL)
+                .setRangeEnd(ALL)
+                .setStartRevision(next)
+                .build();
         WatchGrpc.newStub(channel)
                 .watch(new Answers())
                 .onNext(WatchRequest.newBuilder().setCreateRequest(all).build());

@@ -13,17 +13,16 @@ import java.util.stream.Stream;
 /** Finds everything in an answer that is not as it was recorded, down to the bytes. Confined to one thread. */
 final class AnswerComparison {
     /** Headers that are compared in each answer; of these one that is not expected must be absent. */
-    private static final List<String> TRACKED =
-            List.of(
-                    "Content-Type",
-                    "X-Etcd-Cluster-Id",
-                    "X-Etcd-Index",
-                    "X-Raft-Index",
-                    "X-Raft-Term",
-                    "Allow",
-                    "Location",
-                    "X-Content-Type-Options",
-                    "WWW-Authenticate");
+    private static final List<String> TRACKED = List.of(
+            "Content-Type",
+            "X-Etcd-Cluster-Id",
+            "X-Etcd-Index",
+            "X-Raft-Index",
+            "X-Raft-Term",
+            "Allow",
+            "Location",
+            "X-Content-Type-Options",
+            "WWW-Authenticate");
 
     private static final int SHORT = 300;
 
@@ -40,8 +39,7 @@ final class AnswerComparison {
      * @param expect as in the recording
      * @param alsoTracked headers that are compared beside the usual ones
      */
-    static List<String> differences(
-            JsonValue expect, PlayedAnswer answer, List<String> alsoTracked, Names names) {
+    static List<String> differences(JsonValue expect, PlayedAnswer answer, List<String> alsoTracked, Names names) {
         AnswerComparison comparison = new AnswerComparison(names);
         switch (answer) {
             case PlayedAnswer.None(String reason) -> comparison.add("no answer: " + reason);
@@ -71,8 +69,9 @@ final class AnswerComparison {
         }
         Map<String, JsonValue> expected = expect.map("headers");
         for (String name : Stream.concat(TRACKED.stream(), alsoTracked.stream()).toList()) {
-            List<Header> got =
-                    head.headers().stream().filter(h -> h.name().equalsIgnoreCase(name)).toList();
+            List<Header> got = head.headers().stream()
+                    .filter(h -> h.name().equalsIgnoreCase(name))
+                    .toList();
             header(name, Optional.ofNullable(expected.get(name)), got);
         }
     }
@@ -83,10 +82,9 @@ final class AnswerComparison {
             return;
         }
         String value = ((JsonValue.Text) expected.get()).value();
-        boolean fits =
-                got.size() == 1
-                        && got.getFirst().name().equals(name)
-                        && names.fits(value, got.getFirst().value());
+        boolean fits = got.size() == 1
+                && got.getFirst().name().equals(name)
+                && names.fits(value, got.getFirst().value());
         if (!fits) {
             add("header " + name + ": expected " + names.expand(value) + ", got " + got);
         }
@@ -94,10 +92,8 @@ final class AnswerComparison {
 
     private void body(JsonValue expect, PlayedAnswer.Whole whole) {
         String text = whole.text();
-        expect.field("body")
-                .ifPresent(body -> json("body", body, text, expect, expect.is("newline")));
-        expect.field("text")
-                .ifPresent(expected -> plain(((JsonValue.Text) expected).value(), text));
+        expect.field("body").ifPresent(body -> json("body", body, text, expect, expect.is("newline")));
+        expect.field("text").ifPresent(expected -> plain(((JsonValue.Text) expected).value(), text));
         for (JsonValue part : expect.list("contains")) {
             String expected = names.expand(((JsonValue.Text) part).value());
             if (!text.contains(expected)) {
@@ -127,8 +123,7 @@ final class AnswerComparison {
         }
     }
 
-    private void json(
-            String where, JsonValue expected, String text, JsonValue expect, boolean newline) {
+    private void json(String where, JsonValue expected, String text, JsonValue expect, boolean newline) {
         Optional<JsonValue> got = JsonValue.parse(text);
         if (got.isEmpty()) {
             add(where + ": expected " + shortened(expected.compact()) + ", got " + shortened(text));
@@ -148,22 +143,11 @@ final class AnswerComparison {
 
     private void value(String where, JsonValue expected, JsonValue got, JsonValue expect) {
         if (expected instanceof JsonValue.Fields && got instanceof JsonValue.Fields) {
-            fields(
-                    where,
-                    ((JsonValue.Fields) expected).values(),
-                    ((JsonValue.Fields) got).values(),
-                    expect);
+            fields(where, ((JsonValue.Fields) expected).values(), ((JsonValue.Fields) got).values(), expect);
         } else if (expected instanceof JsonValue.Elements && got instanceof JsonValue.Elements) {
-            elements(
-                    where,
-                    ((JsonValue.Elements) expected).values(),
-                    ((JsonValue.Elements) got).values(),
-                    expect);
+            elements(where, ((JsonValue.Elements) expected).values(), ((JsonValue.Elements) got).values(), expect);
         } else if (!fits(expected, got)) {
-            String text =
-                    expected instanceof JsonValue.Text(String t)
-                            ? names.expand(t)
-                            : expected.compact();
+            String text = expected instanceof JsonValue.Text(String t) ? names.expand(t) : expected.compact();
             add(where + ": expected " + shortened(text) + ", got " + shortened(got.compact()));
         }
     }
@@ -173,20 +157,13 @@ final class AnswerComparison {
             return expected.equals(got);
         }
         return switch (got) {
-            case JsonValue.Text(String text) ->
-                    !Names.isNumeric(pattern) && names.fits(pattern, text);
-            case JsonValue.Number(String digits) ->
-                    pattern.startsWith("<") && names.fitsNumber(pattern, digits);
-            case JsonValue.Word _, JsonValue.Fields _, JsonValue.Elements _ ->
-                    pattern.equals("<any>");
+            case JsonValue.Text(String text) -> !Names.isNumeric(pattern) && names.fits(pattern, text);
+            case JsonValue.Number(String digits) -> pattern.startsWith("<") && names.fitsNumber(pattern, digits);
+            case JsonValue.Word _, JsonValue.Fields _, JsonValue.Elements _ -> pattern.equals("<any>");
         };
     }
 
-    private void fields(
-            String where,
-            Map<String, JsonValue> expected,
-            Map<String, JsonValue> got,
-            JsonValue expect) {
+    private void fields(String where, Map<String, JsonValue> expected, Map<String, JsonValue> got, JsonValue expect) {
         expected.forEach((name, value) -> {
             if (got.containsKey(name)) {
                 value(where + "." + name, value, got.get(name), expect);
@@ -194,19 +171,20 @@ final class AnswerComparison {
                 add(where + ": field " + name + " is missing");
             }
         });
-        List<String> foreign = got.keySet().stream().filter(n -> !expected.containsKey(n)).toList();
+        List<String> foreign =
+                got.keySet().stream().filter(n -> !expected.containsKey(n)).toList();
         if (!foreign.isEmpty() && !expect.is("partial")) {
             add(where + ": unexpected fields " + foreign);
         }
         List<String> order = expected.keySet().stream().filter(got::containsKey).toList();
-        List<String> gotOrder = got.keySet().stream().filter(expected::containsKey).toList();
+        List<String> gotOrder =
+                got.keySet().stream().filter(expected::containsKey).toList();
         if (!order.equals(gotOrder)) {
             add(where + ": expected the order " + order + ", got " + gotOrder);
         }
     }
 
-    private void elements(
-            String where, List<JsonValue> expected, List<JsonValue> got, JsonValue expect) {
+    private void elements(String where, List<JsonValue> expected, List<JsonValue> got, JsonValue expect) {
         if (expected.size() != got.size()) {
             add(where + ": expected " + expected.size() + " elements, got " + got.size());
             return;
@@ -230,8 +208,7 @@ final class AnswerComparison {
     }
 
     private static int byNumber(String oneId, String otherId) {
-        return Long.compareUnsigned(
-                Long.parseUnsignedLong(oneId, 16), Long.parseUnsignedLong(otherId, 16));
+        return Long.compareUnsigned(Long.parseUnsignedLong(oneId, 16), Long.parseUnsignedLong(otherId, 16));
     }
 
     /** By what names an element: a node's key, a member's name and peer URL. */
@@ -242,14 +219,11 @@ final class AnswerComparison {
     }
 
     private String identity(JsonValue element) {
-        return names.expand(
-                element.text("key", "") + element.text("name", "") + element.text("peerURLs", ""));
+        return names.expand(element.text("key", "") + element.text("name", "") + element.text("peerURLs", ""));
     }
 
     private static String shortened(String text) {
         int bytes = text.getBytes(UTF_8).length;
-        return text.length() <= SHORT
-                ? text
-                : text.substring(0, SHORT) + "... (" + bytes + " bytes)";
+        return text.length() <= SHORT ? text : text.substring(0, SHORT) + "... (" + bytes + " bytes)";
     }
 }

@@ -57,8 +57,7 @@ final class BackgroundRequest implements AutoCloseable {
     boolean hasHeadWithin(Duration time) throws InterruptedException {
         try {
             return client.get(time.toMillis(), TimeUnit.MILLISECONDS) != null;
-        } catch (java.util.concurrent.ExecutionException
-                | java.util.concurrent.TimeoutException _) {
+        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException _) {
             return false;
         }
     }

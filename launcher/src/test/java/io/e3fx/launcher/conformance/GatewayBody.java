@@ -36,12 +36,12 @@ final class GatewayBody {
     static String written(JsonValue recorded, String call, Names names) {
         GatewayBody body = new GatewayBody(text -> base64(names.expand(text)), names::expand, call);
         List<JsonValue> messages =
-                recorded instanceof JsonValue.Elements(var list)
-                        ? repeated(list)
-                        : List.of(recorded);
+                recorded instanceof JsonValue.Elements(var list) ? repeated(list) : List.of(recorded);
         return String.join(
                 "\n",
-                messages.stream().map(json -> spaced(body.plain(json, false).compact())).toList());
+                messages.stream()
+                        .map(json -> spaced(body.plain(json, false).compact()))
+                        .toList());
     }
 
     /** What was received, as recordings have it; empty when it is no object. */
@@ -55,20 +55,18 @@ final class GatewayBody {
     private JsonValue plain(JsonValue json, boolean isInBytes) {
         return switch (json) {
             case JsonValue.Fields(var values)
-                    when values.size() == 1 && values.containsKey("raw") ->
-                    values.firstEntry().getValue();
+            when values.size() == 1 && values.containsKey("raw") ->
+                values.firstEntry().getValue();
             case JsonValue.Fields(var values) -> {
                 SequencedMap<String, JsonValue> next = new LinkedHashMap<>();
                 values.forEach((name, value) -> next.put(name, plain(value, isBytes(name))));
                 yield new JsonValue.Fields(next);
             }
             case JsonValue.Elements(var values) ->
-                    new JsonValue.Elements(
-                            repeated(values).stream()
-                                    .map(value -> plain(value, isInBytes))
-                                    .toList());
-            case JsonValue.Text(var text) ->
-                    new JsonValue.Text(isInBytes ? bytes.apply(text) : others.apply(text));
+                new JsonValue.Elements(repeated(values).stream()
+                        .map(value -> plain(value, isInBytes))
+                        .toList());
+            case JsonValue.Text(var text) -> new JsonValue.Text(isInBytes ? bytes.apply(text) : others.apply(text));
             case JsonValue.Number _, JsonValue.Word _ -> json;
         };
     }

@@ -72,22 +72,17 @@ final class GatewayComparison {
     }
 
     private void body(JsonValue expect, String text, String call) {
-        expect.field("text")
-                .ifPresent(expected -> value("text", expected, new JsonValue.Text(text)));
+        expect.field("text").ifPresent(expected -> value("text", expected, new JsonValue.Text(text)));
         expect.field("body")
-                .ifPresent(expected ->
-                        GatewayBody.read(text, call)
-                                .ifPresentOrElse(
-                                        got -> value("body", expected, got),
-                                        () -> add("body: not a JSON object: " + text)));
+                .ifPresent(expected -> GatewayBody.read(text, call)
+                        .ifPresentOrElse(
+                                got -> value("body", expected, got), () -> add("body: not a JSON object: " + text)));
     }
 
-    private void messages(
-            JsonValue step, JsonValue expect, PlayedAnswer.Lines answer, String call) {
-        List<JsonValue> got =
-                answer.lines().stream()
-                        .map(line -> GatewayBody.read(line, call).orElse(new JsonValue.Text(line)))
-                        .toList();
+    private void messages(JsonValue step, JsonValue expect, PlayedAnswer.Lines answer, String call) {
+        List<JsonValue> got = answer.lines().stream()
+                .map(line -> GatewayBody.read(line, call).orElse(new JsonValue.Text(line)))
+                .toList();
         if (expect.field("messages").isPresent()) {
             value(
                     "messages",
@@ -101,13 +96,11 @@ final class GatewayComparison {
 
     /** One message with all events, where the member may choose how to group them. */
     private static List<JsonValue> merged(List<JsonValue> messages) {
-        List<JsonValue> events =
-                messages.stream()
-                        .flatMap(message -> message.field("result").stream())
-                        .flatMap(result -> result.list("events").stream())
-                        .toList();
-        SequencedMap<String, JsonValue> only =
-                new LinkedHashMap<>(Map.of("events", new JsonValue.Elements(events)));
+        List<JsonValue> events = messages.stream()
+                .flatMap(message -> message.field("result").stream())
+                .flatMap(result -> result.list("events").stream())
+                .toList();
+        SequencedMap<String, JsonValue> only = new LinkedHashMap<>(Map.of("events", new JsonValue.Elements(events)));
         return List.of(new JsonValue.Fields(only));
     }
 
@@ -121,10 +114,7 @@ final class GatewayComparison {
         } else if (name.equals("header") && expected instanceof JsonValue.Text(var revision)) {
             header(where, revision, got);
         } else if (!fits(expected, got)) {
-            String text =
-                    expected instanceof JsonValue.Text(var t)
-                            ? names.expand(t)
-                            : expected.compact();
+            String text = expected instanceof JsonValue.Text(var t) ? names.expand(t) : expected.compact();
             add(where + ": expected " + text + ", got " + got.compact());
         }
     }
@@ -134,37 +124,31 @@ final class GatewayComparison {
             return expected.equals(got);
         }
         return switch (got) {
-            case JsonValue.Text(var text) when pattern.startsWith("<ttl:") ->
-                    // Ours may come within the first second.
-                    names.fitsNumber(pattern, text)
-                            || names.fitsNumber(pattern, "" + (Long.parseLong(text) - 1));
+            case JsonValue.Text(var text)
+            when pattern.startsWith("<ttl:") ->
+                // Ours may come within the first second.
+                names.fitsNumber(pattern, text) || names.fitsNumber(pattern, "" + (Long.parseLong(text) - 1));
             case JsonValue.Text(var text) -> names.fits(pattern, text);
-            case JsonValue.Number(var digits) ->
-                    pattern.startsWith("<") && names.fits(pattern, digits);
-            case JsonValue.Word _, JsonValue.Fields _, JsonValue.Elements _ ->
-                    pattern.equals("<any>");
+            case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.fits(pattern, digits);
+            case JsonValue.Word _, JsonValue.Fields _, JsonValue.Elements _ -> pattern.equals("<any>");
         };
     }
 
     private void fields(String where, Map<String, JsonValue> expected, JsonValue got) {
-        expected.forEach((name, value) ->
-                got.field(name)
-                        .ifPresentOrElse(
-                                found -> value(where + "." + name, value, found),
-                                () -> add(where + ": " + name + " is missing")));
+        expected.forEach((name, value) -> got.field(name)
+                .ifPresentOrElse(
+                        found -> value(where + "." + name, value, found),
+                        () -> add(where + ": " + name + " is missing")));
         Optional<JsonValue> message = got.field("message");
-        ((JsonValue.Fields) got)
-                .values()
-                .forEach((name, value) -> {
-                    // Gateways of several versions have these; ours suits the clients of all.
-                    boolean isKnownTwice =
-                            (name.equals("error") && Optional.of(value).equals(message))
-                                    || name.equals("grpc_code")
-                                    || name.equals("http_code");
-                    if (!isPartial && !expected.containsKey(name) && !isKnownTwice) {
-                        add(where + ": unexpected " + name + ": " + value.compact());
-                    }
-                });
+        ((JsonValue.Fields) got).values().forEach((name, value) -> {
+            // Gateways of several versions have these; ours suits the clients of all.
+            boolean isKnownTwice = (name.equals("error") && Optional.of(value).equals(message))
+                    || name.equals("grpc_code")
+                    || name.equals("http_code");
+            if (!isPartial && !expected.containsKey(name) && !isKnownTwice) {
+                add(where + ": unexpected " + name + ": " + value.compact());
+            }
+        });
     }
 
     /** A list that begins with {@code <some>} must contain the others; members and keys come in any order. */
@@ -190,9 +174,8 @@ final class GatewayComparison {
     }
 
     private Comparator<JsonValue> order() {
-        return Comparator.comparing(json ->
-                names.expand(
-                        json instanceof JsonValue.Text(var text) ? text : json.text("ID", "")));
+        return Comparator.comparing(
+                json -> names.expand(json instanceof JsonValue.Text(var text) ? text : json.text("ID", "")));
     }
 
     private boolean isAsExpected(JsonValue expected, JsonValue got) {
@@ -203,17 +186,12 @@ final class GatewayComparison {
 
     /** Recorded is the revision alone; the cluster, the member and the term must be right, too. */
     private void header(String where, String revision, JsonValue got) {
-        String expected =
-                "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"
-                        .formatted(
-                                names.expand("<cid>"),
-                                names.expand("<m0.id>"),
-                                names.expand(revision));
-        boolean isRight =
-                got.text("cluster_id", "").equals(names.expand("<cid>"))
-                        && got.text("member_id", "").equals(names.expand("<m0.id>"))
-                        && got.text("raft_term", "").matches("[1-9][0-9]*")
-                        && names.fits(revision, got.text("revision", "0"));
+        String expected = "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"
+                .formatted(names.expand("<cid>"), names.expand("<m0.id>"), names.expand(revision));
+        boolean isRight = got.text("cluster_id", "").equals(names.expand("<cid>"))
+                && got.text("member_id", "").equals(names.expand("<m0.id>"))
+                && got.text("raft_term", "").matches("[1-9][0-9]*")
+                && names.fits(revision, got.text("revision", "0"));
         if (!isRight) {
             add(where + ": expected " + expected + ", got " + got.compact());
         }

@@ -13,15 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever is not as recorded is found. */
 class GatewayComparisonTest {
-    private static final JsonValue STEP =
-            JsonValue.parse(
-                            """
+    private static final JsonValue STEP = JsonValue.parse("""
                             {"expect": {"status": 200, "body": {"header": "<r+1>", "count": "2", "more": true,
                              "kvs": [{"key": "$K/a", "value": "<xff>", "lease": "<ttl:60>"}]}}}\
-                            """)
-                    .orElseThrow();
-    private static final String RIGHT =
-            """
+                            """).orElseThrow();
+    private static final String RIGHT = """
             {"header":{"cluster_id":"7","member_id":"8","revision":"5","raft_term":"2"},"count":"2","more":true,\
             "kvs":[{"key":"Y2FzZS9h","value":"/w==","lease":"59"}]}\
             """;

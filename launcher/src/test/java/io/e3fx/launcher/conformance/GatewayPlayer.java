@@ -105,10 +105,9 @@ final class GatewayPlayer {
             PlayedAnswer answer =
                     stream.isPresent() ? collect(step, stream.get().background()) : send(step);
             save(step, answer);
-            List<String> problems =
-                    step.field("expect").isPresent()
-                            ? GatewayComparison.differences(step, call, answer, names)
-                            : List.of();
+            List<String> problems = step.field("expect").isPresent()
+                    ? GatewayComparison.differences(step, call, answer, names)
+                    : List.of();
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }
@@ -116,8 +115,7 @@ final class GatewayPlayer {
         }
     }
 
-    private PlayedAnswer collect(JsonValue step, BackgroundRequest background)
-            throws InterruptedException {
+    private PlayedAnswer collect(JsonValue step, BackgroundRequest background) throws InterruptedException {
         String count = step.text("count", "");
         Duration timeout = seconds(step.text("timeout", "5"));
         return background.collect(
@@ -140,12 +138,10 @@ final class GatewayPlayer {
             headers.put("Content-Type", "application/json");
         }
         step.field("token").ifPresent(_ -> headers.put("Authorization", step.text("token", "")));
-        step.map("headers")
-                .forEach((name, value) -> headers.put(name, ((JsonValue.Text) value).value()));
-        Optional<String> body =
-                step.field("body")
-                        .map(recorded -> GatewayBody.written(recorded, call, names))
-                        .or(() -> step.field("text").map(_ -> step.text("text", "")));
+        step.map("headers").forEach((name, value) -> headers.put(name, ((JsonValue.Text) value).value()));
+        Optional<String> body = step.field("body")
+                .map(recorded -> GatewayBody.written(recorded, call, names))
+                .or(() -> step.field("text").map(_ -> step.text("text", "")));
         return new Recording.Call(
                 "0",
                 Optional.empty(),
@@ -156,27 +152,24 @@ final class GatewayPlayer {
     }
 
     private void save(JsonValue step, PlayedAnswer answer) {
-        String text =
-                switch (answer) {
-                    case PlayedAnswer.Whole whole -> whole.text();
-                    case PlayedAnswer.Lines lines when !lines.lines().isEmpty() ->
-                            lines.lines().getFirst();
-                    case PlayedAnswer.Lines _, PlayedAnswer.None _ -> "";
-                };
+        String text = switch (answer) {
+            case PlayedAnswer.Whole whole -> whole.text();
+            case PlayedAnswer.Lines lines
+            when !lines.lines().isEmpty() -> lines.lines().getFirst();
+            case PlayedAnswer.Lines _, PlayedAnswer.None _ -> "";
+        };
         String call = step.text("call", "");
         Optional<JsonValue> body = GatewayBody.read(text, call);
         if (call.equals("lease/grant")) {
-            body.flatMap(json -> json.field("ID"))
-                    .ifPresent(id -> leases.add(((JsonValue.Text) id).value()));
+            body.flatMap(json -> json.field("ID")).ifPresent(id -> leases.add(((JsonValue.Text) id).value()));
         }
-        step.map("save")
-                .forEach((name, path) -> {
-                    Optional<JsonValue> value = body;
-                    for (String part : ((JsonValue.Text) path).value().split("\\.")) {
-                        value = value.flatMap(json -> json.field(part));
-                    }
-                    value.ifPresent(found -> names.save(name, ((JsonValue.Text) found).value()));
-                });
+        step.map("save").forEach((name, path) -> {
+            Optional<JsonValue> value = body;
+            for (String part : ((JsonValue.Text) path).value().split("\\.")) {
+                value = value.flatMap(json -> json.field(part));
+            }
+            value.ifPresent(found -> names.save(name, ((JsonValue.Text) found).value()));
+        });
     }
 
     private void rebase() {
@@ -188,7 +181,8 @@ final class GatewayPlayer {
     private void clean() {
         leases.forEach(lease -> ask("lease/revoke", "{\"ID\":\"" + lease + "\"}"));
         leases.clear();
-        JsonValue keys = JsonValue.parse("{\"key\":\"$K/\",\"range_end\":\"$K0\"}").orElseThrow();
+        JsonValue keys =
+                JsonValue.parse("{\"key\":\"$K/\",\"range_end\":\"$K0\"}").orElseThrow();
         ask("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
     }
 

@@ -23,20 +23,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(300)
 class GatewayRecordingsIT {
-    private static final List<String> FILES =
-            List.of(
-                    "01-range",
-                    "02-put",
-                    "03-delete",
-                    "04-txn",
-                    "05-compaction",
-                    "06-lease",
-                    "07-watch",
-                    "08-http",
-                    "09-cluster",
-                    "10-lock-election",
-                    "11-sequences",
-                    "90-auth");
+    private static final List<String> FILES = List.of(
+            "01-range",
+            "02-put",
+            "03-delete",
+            "04-txn",
+            "05-compaction",
+            "06-lease",
+            "07-watch",
+            "08-http",
+            "09-cluster",
+            "10-lock-election",
+            "11-sequences",
+            "90-auth");
 
     /** Those of three members, and those that wait for time to pass. */
     private static final Set<String> LEFT_OUT = Set.of("cluster", "slow");
@@ -46,16 +45,16 @@ class GatewayRecordingsIT {
 
     private static final double SLOW = 1.5;
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static MemberProcesses member;
 
     @BeforeAll
     static void startMember() throws Exception {
         // As etcd's own: the shortest lease follows from it (case lease-grant-short), and case
         // http-cors comes from that page.
-        member =
-                MemberProcesses.start(
-                        folder, 1, "--election-timeout=1000", "--cors=*,http://example.org");
+        member = MemberProcesses.start(folder, 1, "--election-timeout=1000", "--cors=*,http://example.org");
     }
 
     @AfterAll
@@ -69,15 +68,13 @@ class GatewayRecordingsIT {
         return FILES.stream()
                 .flatMap(GatewayRecordingsIT::recordings)
                 .filter(GatewayRecordingsIT::isPlayed)
-                .map(recording ->
-                        DynamicTest.dynamicTest(
-                                recording.text("name", ""),
-                                () -> assertThat(player.play(recording)).isEmpty()));
+                .map(recording -> DynamicTest.dynamicTest(
+                        recording.text("name", ""),
+                        () -> assertThat(player.play(recording)).isEmpty()));
     }
 
     private static boolean isPlayed(JsonValue recording) {
-        return recording.list("tags").stream()
-                        .noneMatch(tag -> LEFT_OUT.contains(((JsonValue.Text) tag).value()))
+        return recording.list("tags").stream().noneMatch(tag -> LEFT_OUT.contains(((JsonValue.Text) tag).value()))
                 && !recording.text("name", "").equals(SNAPSHOT);
     }
 
@@ -87,7 +84,8 @@ class GatewayRecordingsIT {
             if (in == null) {
                 throw new IllegalStateException("no resource " + resource);
             }
-            JsonValue content = JsonValue.parse(new String(in.readAllBytes(), UTF_8)).orElseThrow();
+            JsonValue content =
+                    JsonValue.parse(new String(in.readAllBytes(), UTF_8)).orElseThrow();
             return content.list("cases").stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -26,14 +26,12 @@ sealed interface JsonValue {
     /** {@code true}, {@code false} or {@code null}. */
     record Word(String value) implements JsonValue {}
 
-    JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(10_000)
-                                    .maxStringLength(Integer.MAX_VALUE)
-                                    .build())
-                    .build();
+    JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(10_000)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     /** Reads one document; empty when the text is none. */
     static Optional<JsonValue> parse(String text) {
@@ -73,9 +71,7 @@ sealed interface JsonValue {
 
     /** The value of a field; empty when this is no object or has none. */
     default Optional<JsonValue> field(String name) {
-        return this instanceof Fields(var values)
-                ? Optional.ofNullable(values.get(name))
-                : Optional.empty();
+        return this instanceof Fields(var values) ? Optional.ofNullable(values.get(name)) : Optional.empty();
     }
 
     /** The text of a field, or the default. */

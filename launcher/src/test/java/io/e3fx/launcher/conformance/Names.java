@@ -21,14 +21,13 @@ final class Names {
     private static final Pattern TTL = Pattern.compile("<ttl:(-?\\d+)>");
     private static final String TIME =
             "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{0,8}[1-9])?(?:Z|[+-]\\d\\d:\\d\\d)";
-    private static final Map<String, String> PATTERNS =
-            Map.of(
-                    "int", "\\d+",
-                    "num", "-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?",
-                    "str", ".*",
-                    "any", ".*",
-                    "hex", "[0-9a-f]+",
-                    "time", TIME);
+    private static final Map<String, String> PATTERNS = Map.of(
+            "int", "\\d+",
+            "num", "-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?",
+            "str", ".*",
+            "any", ".*",
+            "hex", "[0-9a-f]+",
+            "time", TIME);
 
     private final String prefix;
     private final Map<String, String> values;
@@ -63,8 +62,8 @@ final class Names {
     /** The text with all placeholders replaced that stand for one value. */
     String expand(String text) {
         return TOKEN.matcher(text.replace("$K", prefix))
-                .replaceAll(token ->
-                        Matcher.quoteReplacement(value(token.group(1)).orElse(token.group())));
+                .replaceAll(
+                        token -> Matcher.quoteReplacement(value(token.group(1)).orElse(token.group())));
     }
 
     /** Whether {@code got} fits the expected text. */
@@ -92,7 +91,9 @@ final class Names {
         pattern.append(Pattern.quote(text.substring(at)));
         // Only where it is needed: values may have ten million characters.
         return open > 0
-                && Pattern.compile(pattern.toString(), Pattern.DOTALL).matcher(got).matches();
+                && Pattern.compile(pattern.toString(), Pattern.DOTALL)
+                        .matcher(got)
+                        .matches();
     }
 
     /** Whether a number fits an expected placeholder; the rest of a TTL may be a second shorter. */
@@ -113,8 +114,7 @@ final class Names {
 
     private boolean isSoon(String time, long seconds) {
         try {
-            Duration late =
-                    Duration.between(Instant.now().plusSeconds(seconds), Instant.parse(time));
+            Duration late = Duration.between(Instant.now().plusSeconds(seconds), Instant.parse(time));
             double lateSeconds = late.toNanos() / 1e9;
             return -1.5 * slow <= lateSeconds && lateSeconds <= slow;
         } catch (DateTimeParseException _) {

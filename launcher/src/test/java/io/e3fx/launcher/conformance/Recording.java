@@ -25,21 +25,19 @@ import java.util.stream.Stream;
  * @param steps what is compared
  * @param after steps that are played at the end whatever happened, and not compared
  */
-record Recording(
-        String name, Set<String> tags, List<Step> before, List<Step> steps, List<Step> after) {
+record Recording(String name, Set<String> tags, List<Step> before, List<Step> steps, List<Step> after) {
 
-    private static final List<String> FILES =
-            List.of(
-                    "00-seed",
-                    "01-keys",
-                    "02-directories",
-                    "03-compare",
-                    "04-ttl",
-                    "05-watch",
-                    "06-input",
-                    "07-endpoints",
-                    "08-cluster",
-                    "90-auth");
+    private static final List<String> FILES = List.of(
+            "00-seed",
+            "01-keys",
+            "02-directories",
+            "03-compare",
+            "04-ttl",
+            "05-watch",
+            "06-input",
+            "07-endpoints",
+            "08-cluster",
+            "90-auth");
 
     /** One step of a conversation. */
     sealed interface Step {}
@@ -49,8 +47,7 @@ record Recording(
      *
      * @param background the name under which a later step awaits its answer; empty when this step waits for it
      */
-    record Ask(Call call, Optional<String> background, JsonValue expect, Checks checks)
-            implements Step {}
+    record Ask(Call call, Optional<String> background, JsonValue expect, Checks checks) implements Step {}
 
     /**
      * What is sent.
@@ -81,8 +78,7 @@ record Recording(
      *
      * @param count until this many lines have come; 0 collects for all of the timeout, absent until the answer ends
      */
-    record Await(String background, OptionalInt count, Duration timeout, JsonValue expect)
-            implements Step {}
+    record Await(String background, OptionalInt count, Duration timeout, JsonValue expect) implements Step {}
 
     record Sleep(Duration time) implements Step {}
 
@@ -100,7 +96,8 @@ record Recording(
             if (in == null) {
                 throw new IllegalStateException("no resource " + resource);
             }
-            JsonValue content = JsonValue.parse(new String(in.readAllBytes(), UTF_8)).orElseThrow();
+            JsonValue content =
+                    JsonValue.parse(new String(in.readAllBytes(), UTF_8)).orElseThrow();
             return content.list("cases").stream().map(Recording::of);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -135,27 +132,22 @@ record Recording(
                     seconds(json.text("timeout", "10")),
                     expect);
         }
-        Checks checks =
-                new Checks(
-                        Integer.parseInt(json.text("repeat", "1")),
-                        seconds(json.text("retry", "0")),
-                        texts(json.map("save")),
-                        json.list("track").stream()
-                                .map(name -> ((JsonValue.Text) name).value())
-                                .toList());
+        Checks checks = new Checks(
+                Integer.parseInt(json.text("repeat", "1")),
+                seconds(json.text("retry", "0")),
+                texts(json.map("save")),
+                json.list("track").stream()
+                        .map(name -> ((JsonValue.Text) name).value())
+                        .toList());
         return new Ask(call(json), text(json, "id"), expect, checks);
     }
 
     private static Call call(JsonValue json) {
         String query = text(json, "query").map(text -> "?" + text).orElse("");
-        Optional<String> body =
-                text(json, "form")
-                        .or(() ->
-                                json.field("body")
-                                        .map(value ->
-                                                value instanceof JsonValue.Text(var text)
-                                                        ? text
-                                                        : withPlaceholders(value.compact())));
+        Optional<String> body = text(json, "form")
+                .or(() -> json.field("body")
+                        .map(value ->
+                                value instanceof JsonValue.Text(var text) ? text : withPlaceholders(value.compact())));
         return new Call(
                 json.text("node", "0"),
                 text(json, "raw"),

@@ -116,7 +116,8 @@ final class RecordingPlayer {
 
     private List<String> run(Step step) throws InterruptedException {
         return switch (step) {
-            case Ask ask when ask.background().isPresent() -> begin(ask, ask.background().get());
+            case Ask ask
+            when ask.background().isPresent() -> begin(ask, ask.background().get());
             case Ask ask -> askUntilItFits(ask);
             case Await await -> collect(await);
             case Sleep(Duration time) -> {
@@ -157,8 +158,7 @@ final class RecordingPlayer {
         while (true) {
             PlayedAnswer answer = ask(base, ask.call());
             save(checks.save(), answer);
-            List<String> problems =
-                    AnswerComparison.differences(ask.expect(), answer, checks.tracked(), names);
+            List<String> problems = AnswerComparison.differences(ask.expect(), answer, checks.tracked(), names);
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }
@@ -195,14 +195,7 @@ final class RecordingPlayer {
     }
 
     private void rebase(Map<String, String> headers) {
-        Call probe =
-                new Call(
-                        "0",
-                        Optional.empty(),
-                        "GET",
-                        "/v2/keys/?quorum=true",
-                        Optional.empty(),
-                        headers);
+        Call probe = new Call("0", Optional.empty(), "GET", "/v2/keys/?quorum=true", Optional.empty(), headers);
         if (ask(bases.getFirst(), probe) instanceof PlayedAnswer.Whole whole) {
             String etcdIndex = whole.head().value("X-Etcd-Index");
             names.startAt(etcdIndex.isEmpty() ? 0 : Long.parseLong(etcdIndex));
@@ -211,9 +204,7 @@ final class RecordingPlayer {
 
     private void clean(Recording recording) {
         String target = "/v2/keys/" + recording.name() + "?recursive=true&dir=true";
-        ask(
-                bases.getFirst(),
-                new Call("0", Optional.empty(), "DELETE", target, Optional.empty(), Map.of()));
+        ask(bases.getFirst(), new Call("0", Optional.empty(), "DELETE", target, Optional.empty(), Map.of()));
     }
 
     private URI base(Call call) {
@@ -221,7 +212,7 @@ final class RecordingPlayer {
         return switch (call.node()) {
             case "leader" -> bases.stream().filter(this::leads).findFirst().orElseGet(first);
             case "follower" ->
-                    bases.stream().filter(base -> !leads(base)).findFirst().orElseGet(first);
+                bases.stream().filter(base -> !leads(base)).findFirst().orElseGet(first);
             case String number -> bases.get(Integer.parseInt(number));
         };
     }

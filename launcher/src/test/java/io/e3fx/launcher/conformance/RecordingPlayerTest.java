@@ -28,10 +28,7 @@ final class RecordingPlayerTest {
     private static final String HEALTH = "GET /health";
     private static final String MEMBERS = "GET /v2/members/";
 
-    private static final Recording RECORDING =
-            Recording.of(
-                    JsonValue.parse(
-                                    """
+    private static final Recording RECORDING = Recording.of(JsonValue.parse("""
                                     {"name": "case", "tags": ["single"], "steps": [
                                      {"method": "PUT", "path": "/v2/keys/$K/a", "form": "value=%3C1%3E", "expect": {
                                        "status": 201,
@@ -55,8 +52,7 @@ final class RecordingPlayerTest {
                                      {"method": "GET", "path": "/v2/members/", "expect": {"newline": true,
                                        "body": {"members": [{"id": "a0", "name": "x", "peerURLs": ["<str>"]}, {"id": "<m0.id>", "name": "<m0.name>", "peerURLs": ["<m0.peer>"]}]}}}
                                     ]}\
-                                    """)
-                            .orElseThrow());
+                                    """).orElseThrow());
 
     /**
      * An answer of the fake.
@@ -90,12 +86,11 @@ final class RecordingPlayerTest {
 
         Reply replace(String text, String by) {
             UnaryOperator<String> change = old -> old.replace(text, by);
-            Reply changed =
-                    new Reply(
-                            change.apply(status),
-                            headers.stream().map(change).filter(h -> !h.isEmpty()).toList(),
-                            parts.stream().map(change).toList(),
-                            ends);
+            Reply changed = new Reply(
+                    change.apply(status),
+                    headers.stream().map(change).filter(h -> !h.isEmpty()).toList(),
+                    parts.stream().map(change).toList(),
+                    ends);
             assertThat(changed).as("the text that is replaced is there").isNotEqualTo(this);
             return changed;
         }
@@ -103,59 +98,38 @@ final class RecordingPlayerTest {
 
     private static Reply json(String status, int etcdIndex, String... parts) {
         List<String> headers =
-                List.of(
-                        "Content-Type: application/json",
-                        "X-Etcd-Index: " + etcdIndex,
-                        "X-Raft-Index: 77");
+                List.of("Content-Type: application/json", "X-Etcd-Index: " + etcdIndex, "X-Raft-Index: 77");
         return new Reply(status, headers, List.of(parts), true);
     }
 
     private static Reply right(String line, URI self) {
         String me =
-                "{\"id\":\"b1\",\"name\":\"me\",\"peerURLs\":[\"http://p:1\"],\"clientURLs\":[\"%s\"]}"
-                        .formatted(self);
+                "{\"id\":\"b1\",\"name\":\"me\",\"peerURLs\":[\"http://p:1\"],\"clientURLs\":[\"%s\"]}".formatted(self);
         return switch (line) {
             case "GET /v2/members" -> json("200 OK", 10, "{\"members\":[" + me + "]}\n");
             case "GET /v2/keys/?quorum=true" -> json("200 OK", 10, "{}");
-            case PUT ->
-                    json(
-                            "201 Created",
-                            11,
-                            """
+            case PUT -> json("201 Created", 11, """
                             {"action":"set","node":{"key":"/case/a","value":"\\u003c1\\u003e","modifiedIndex":11,"createdIndex":11}}
                             """);
-            case GET ->
-                    json(
-                            "200 OK",
-                            12,
-                            """
+            case GET -> json("200 OK", 12, """
                             {"action":"get","node":{"key":"/case","dir":true,"nodes":[{"key":"/case/a","value":"1","modifiedIndex":11,"createdIndex":11},{"key":"/case/b","value":"2","modifiedIndex":12,"createdIndex":12}]}}
                             """);
-            case TTL ->
-                    json(
-                            "200 OK",
-                            12,
-                            "{\"node\":{\"expiration\":\"%s\",\"ttl\":60}}\n".formatted(soon(60)));
+            case TTL -> json("200 OK", 12, "{\"node\":{\"expiration\":\"%s\",\"ttl\":60}}\n".formatted(soon(60)));
             case WATCH -> {
-                Reply plain =
-                        json(
-                                "200 OK",
-                                12,
-                                "{\"action\":\"set\",\"modifiedIndex\":13}\n",
-                                "{\"action\":\"delete\",\"modifiedIndex\":14}\n");
+                Reply plain = json(
+                        "200 OK",
+                        12,
+                        "{\"action\":\"set\",\"modifiedIndex\":13}\n",
+                        "{\"action\":\"delete\",\"modifiedIndex\":14}\n");
                 yield plain.replace("X-Raft-Index: 77", "");
             }
             case HEALTH ->
-                    new Reply(
-                            "200 OK",
-                            List.of("Content-Type: text/plain; charset=utf-8"),
-                            List.of("{\"health\":\"true\"}"),
-                            true);
-            case MEMBERS ->
-                    json(
-                            "200 OK",
-                            10,
-                            """
+                new Reply(
+                        "200 OK",
+                        List.of("Content-Type: text/plain; charset=utf-8"),
+                        List.of("{\"health\":\"true\"}"),
+                        true);
+            case MEMBERS -> json("200 OK", 10, """
                             {"members":[{"id":"a0","name":"x","peerURLs":["http://x:1"]},{"id":"b1","name":"me","peerURLs":["http://p:1"]}]}
                             """);
             default -> json("404 Not Found", 10, "{}");
@@ -166,8 +140,7 @@ final class RecordingPlayerTest {
         return Instant.now().plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private static Arguments change(
-            String what, String line, UnaryOperator<Reply> mutation, String found) {
+    private static Arguments change(String what, String line, UnaryOperator<Reply> mutation, String found) {
         return Arguments.of(what, line, mutation, found);
     }
 
@@ -183,64 +156,24 @@ final class RecordingPlayerTest {
                 change("escape in capitals", PUT, r -> r.replace("\\u003c", "\\u003C"), "bytes"),
                 change("value", PUT, r -> r.replace("1\\u003e", "2\\u003e"), "value"),
                 change("field missing", PUT, r -> r.replace(",\"createdIndex\":11", ""), "missing"),
-                change(
-                        "field extra",
-                        PUT,
-                        r -> r.replace("{\"key\"", "{\"dir\":true,\"key\""),
-                        "dir"),
-                change(
-                        "field twice",
-                        PUT,
-                        r -> r.replace("{\"key\"", "{\"key\":\"\",\"key\""),
-                        "bytes"),
-                change(
-                        "index",
-                        PUT,
-                        r -> r.replace("modifiedIndex\":11", "modifiedIndex\":12"),
-                        "Index"),
-                change(
-                        "text for a number",
-                        PUT,
-                        r -> r.replace(":11,", ":\"11\","),
-                        "modifiedIndex"),
+                change("field extra", PUT, r -> r.replace("{\"key\"", "{\"dir\":true,\"key\""), "dir"),
+                change("field twice", PUT, r -> r.replace("{\"key\"", "{\"key\":\"\",\"key\""), "bytes"),
+                change("index", PUT, r -> r.replace("modifiedIndex\":11", "modifiedIndex\":12"), "Index"),
+                change("text for a number", PUT, r -> r.replace(":11,", ":\"11\","), "modifiedIndex"),
                 change("digits", PUT, r -> r.replace(":11,", ":11.0,"), "modifiedIndex"),
-                change(
-                        "index in header",
-                        PUT,
-                        r -> r.replace("Index: 11", "Index: 10"),
-                        "X-Etcd-Index"),
-                change(
-                        "header missing",
-                        PUT,
-                        r -> r.replace("X-Raft-Index: 77", ""),
-                        "X-Raft-Index"),
+                change("index in header", PUT, r -> r.replace("Index: 11", "Index: 10"), "X-Etcd-Index"),
+                change("header missing", PUT, r -> r.replace("X-Raft-Index: 77", ""), "X-Raft-Index"),
                 change("header's kind", PUT, r -> r.replace("77", "x"), "X-Raft-Index"),
-                change(
-                        "header spelled",
-                        PUT,
-                        r -> r.replace("X-Raft-I", "x-raft-i"),
-                        "X-Raft-Index"),
+                change("header spelled", PUT, r -> r.replace("X-Raft-I", "x-raft-i"), "X-Raft-Index"),
                 change("header twice", PUT, r -> r.with("X-Raft-Index: 77"), "X-Raft-Index"),
                 change("header extra", PUT, r -> r.with("Allow: GET"), "Allow"),
-                change(
-                        "header changed",
-                        HEALTH,
-                        r -> r.replace("; charset=utf-8", ""),
-                        "Content-Type"),
+                change("header changed", HEALTH, r -> r.replace("; charset=utf-8", ""), "Content-Type"),
                 change("no JSON", PUT, r -> r.withParts("404 page not found\n"), "body"),
                 change("nothing", PUT, r -> r.withParts(), "body"),
-                change(
-                        "broken off",
-                        PUT,
-                        r -> new Reply(r.status(), r.headers(), r.parts(), false),
-                        "answer"),
+                change("broken off", PUT, r -> new Reply(r.status(), r.headers(), r.parts(), false), "answer"),
                 change("node missing", GET, r -> r.replace(GET_B, ""), "elements"),
                 change("order of nodes", GET, RecordingPlayerTest::swapNodes, "nodes[0]"),
-                change(
-                        "empty nodes",
-                        GET,
-                        r -> r.replace("\"value\":\"2\"", "\"nodes\":[]"),
-                        "nodes[1]"),
+                change("empty nodes", GET, r -> r.replace("\"value\":\"2\"", "\"nodes\":[]"), "nodes[1]"),
                 change("word for a text", GET, r -> r.replace("\"2\"", "null"), "value"),
                 change("false for true", GET, r -> r.replace("true", "false"), "dir"),
                 change("ttl over", TTL, r -> r.replace("60", "61"), "ttl"),
@@ -252,7 +185,8 @@ final class RecordingPlayerTest {
                 change(
                         "event twice",
                         WATCH,
-                        r -> r.withParts(r.parts().get(0), r.parts().get(0), r.parts().get(1)),
+                        r -> r.withParts(
+                                r.parts().get(0), r.parts().get(0), r.parts().get(1)),
                         "events"),
                 change(
                         "order of events",
@@ -296,21 +230,16 @@ final class RecordingPlayerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void anyDifferenceIsFound(String what, String line, UnaryOperator<Reply> mutation, String found)
-            throws Exception {
+    void anyDifferenceIsFound(String what, String line, UnaryOperator<Reply> mutation, String found) throws Exception {
         assertThat(play(line, mutation)).anyMatch(problem -> problem.contains(found));
     }
 
     @Test
     void headersThatWaitForTheFirstEventAreFound() throws Exception {
-        Recording late =
-                Recording.of(
-                        JsonValue.parse(
-                                        """
+        Recording late = Recording.of(JsonValue.parse("""
                                         {"name": "case", "steps": [
                                          {"method": "GET", "path": "/silent", "id": "w", "expect": {"early_headers": true}}]}
-                                        """)
-                                .orElseThrow());
+                                        """).orElseThrow());
         try (FakeMember member = member(new AtomicReference<>(), "", reply -> reply)) {
             List<URI> bases = List.of(member.endpoint().uri());
             assertThat(new RecordingPlayer(bases, 0.1).play(late))
@@ -333,8 +262,7 @@ final class RecordingPlayerTest {
         }
     }
 
-    private static FakeMember member(
-            AtomicReference<URI> self, String mutated, UnaryOperator<Reply> mutation)
+    private static FakeMember member(AtomicReference<URI> self, String mutated, UnaryOperator<Reply> mutation)
             throws IOException {
         return new FakeMember((asked, out) -> {
             String line = asked.line().replace(" HTTP/1.1", "");

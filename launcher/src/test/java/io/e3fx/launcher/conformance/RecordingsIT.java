@@ -34,7 +34,8 @@ class RecordingsIT {
     private final List<Recording> recordings = Recording.all();
     private final List<Way> ways = new ArrayList<>();
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
 
     /** One way to the members, and what was found on it. */
     private record Way(
@@ -89,16 +90,11 @@ class RecordingsIT {
     @TestFactory
     Stream<DynamicContainer> theAnswersAreAsRecorded() {
         return ways.stream()
-                .map(way ->
-                        DynamicContainer.dynamicContainer(
-                                way.name(),
-                                way.problems().entrySet().stream()
-                                        .map(played ->
-                                                DynamicTest.dynamicTest(
-                                                        played.getKey(),
-                                                        () ->
-                                                                assertNoProblem(
-                                                                        way, played.getKey())))));
+                .map(way -> DynamicContainer.dynamicContainer(
+                        way.name(),
+                        way.problems().entrySet().stream()
+                                .map(played -> DynamicTest.dynamicTest(
+                                        played.getKey(), () -> assertNoProblem(way, played.getKey())))));
     }
 
     private static void assertNoProblem(Way way, String recording) {

@@ -62,8 +62,7 @@ final class WireClient implements AutoCloseable {
     }
 
     /** Connects, sends, and reads the head of the answer. */
-    static WireClient send(URI base, Recording.Call call, Names names, Duration timeout)
-            throws IOException {
+    static WireClient send(URI base, Recording.Call call, Names names, Duration timeout) throws IOException {
         String request = call.raw().map(names::expand).orElseGet(() -> request(base, call, names));
         WireClient client = new WireClient(base, timeout, request.startsWith("HEAD "));
         try {
@@ -102,14 +101,13 @@ final class WireClient implements AutoCloseable {
     /** UTF-8, but {@code U+DC80} to {@code U+DCFF} stand for the single bytes 0x80 to 0xff. */
     static byte[] bytes(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        text.codePoints()
-                .forEach(c -> {
-                    if (c >= 0xdc80 && c <= 0xdcff) {
-                        bytes.write(c - 0xdc00);
-                    } else {
-                        bytes.writeBytes(Character.toString(c).getBytes(UTF_8));
-                    }
-                });
+        text.codePoints().forEach(c -> {
+            if (c >= 0xdc80 && c <= 0xdcff) {
+                bytes.write(c - 0xdc00);
+            } else {
+                bytes.writeBytes(Character.toString(c).getBytes(UTF_8));
+            }
+        });
         return bytes.toByteArray();
     }
 
@@ -128,8 +126,8 @@ final class WireClient implements AutoCloseable {
             List<Header> headers = new ArrayList<>();
             for (String line = line(); !line.isEmpty(); line = line()) {
                 int colon = line.indexOf(':');
-                headers.add(
-                        new Header(line.substring(0, colon), line.substring(colon + 1).strip()));
+                headers.add(new Header(
+                        line.substring(0, colon), line.substring(colon + 1).strip()));
             }
             head = new Head(Integer.parseInt(statusLine[1]), headers);
         } while (head.status() == CONTINUE);

@@ -28,32 +28,22 @@ class EtcdctlClusterIT {
     /** What one program did on one cluster, for each script. */
     private record Played(String name, Program program, List<List<ProgramOutcome>> outcomes) {}
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void everyStepIsTheSameWhileMembersComeAndGo() throws Exception {
         assumeThat(Programs.isEtcdctlInstalled())
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();
-        List<Script> scripts =
-                List.of(
-                        Script.resource("members.txt"),
-                        Script.resource("one-down.txt"),
-                        Script.resource("no-quorum.txt"));
+        List<Script> scripts = List.of(
+                Script.resource("members.txt"), Script.resource("one-down.txt"), Script.resource("no-quorum.txt"));
         List<Played> played = new ArrayList<>();
         try (ExecutorService clusters = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<List<Played>> etcd =
-                    clusters.submit(() ->
-                            play(
-                                    "etcd",
-                                    () -> Server.etcd(folder.resolve("etcd"), 3, Security.TLS),
-                                    scripts));
-            Future<List<Played>> ours =
-                    clusters.submit(() ->
-                            play(
-                                    "ours",
-                                    () -> Server.e3fx(folder.resolve("ours"), 3, Security.TLS),
-                                    scripts));
+            Future<List<Played>> etcd = clusters.submit(
+                    () -> play("etcd", () -> Server.etcd(folder.resolve("etcd"), 3, Security.TLS), scripts));
+            Future<List<Played>> ours = clusters.submit(
+                    () -> play("ours", () -> Server.e3fx(folder.resolve("ours"), 3, Security.TLS), scripts));
             played.addAll(etcd.get());
             played.addAll(ours.get());
         }
@@ -61,12 +51,11 @@ class EtcdctlClusterIT {
         List<String> differences = new ArrayList<>();
         for (Played other : played.subList(1, played.size())) {
             for (int i = 0; i < scripts.size(); i++) {
-                for (String difference :
-                        ScriptComparison.differences(
-                                scripts.get(i),
-                                played.getFirst().outcomes().get(i),
-                                other.program(),
-                                other.outcomes().get(i))) {
+                for (String difference : ScriptComparison.differences(
+                        scripts.get(i),
+                        played.getFirst().outcomes().get(i),
+                        other.program(),
+                        other.outcomes().get(i))) {
                     differences.add(other.name() + ": " + difference);
                 }
             }
@@ -74,8 +63,7 @@ class EtcdctlClusterIT {
         assertThat(String.join("\n", differences)).isEmpty();
     }
 
-    private static List<Played> play(String cluster, Callable<Server> start, List<Script> scripts)
-            throws Exception {
+    private static List<Played> play(String cluster, Callable<Server> start, List<Script> scripts) throws Exception {
         Played etcdctl = new Played("etcdctl on " + cluster, Program.ETCDCTL, new ArrayList<>());
         Played ours = new Played("ours on " + cluster, Program.OURS, new ArrayList<>());
         try (Server server = start.call()) {
@@ -93,8 +81,7 @@ class EtcdctlClusterIT {
         return List.of(etcdctl, ours);
     }
 
-    private static void play(
-            Script script, ScriptPlayer real, Played etcdctl, ScriptPlayer other, Played ours)
+    private static void play(Script script, ScriptPlayer real, Played etcdctl, ScriptPlayer other, Played ours)
             throws Exception {
         etcdctl.outcomes().add(ofAnyMember(real.play(script)));
         ours.outcomes().add(ofAnyMember(other.play(script)));

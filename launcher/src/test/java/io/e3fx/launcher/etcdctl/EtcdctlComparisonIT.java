@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class EtcdctlComparisonIT {
 
-    private record Pair(
-            String name, Program kind, ScriptPlayer.Program program, Callable<Server> server) {}
+    private record Pair(String name, Program kind, ScriptPlayer.Program program, Callable<Server> server) {}
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void everyStepOfEveryScriptIsTheSame() throws Exception {
@@ -36,32 +36,28 @@ class EtcdctlComparisonIT {
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();
         List<Script> scripts =
-                List.of(
-                        Script.resource("keys.txt"),
-                        Script.resource("auth.txt"),
-                        Script.resource("cluster.txt"));
-        List<Pair> pairs =
-                List.of(
-                        new Pair(
-                                "etcdctl on etcd",
-                                Program.ETCDCTL,
-                                Programs::etcdctl,
-                                () -> Server.etcd(folder.resolve("1"), 1, Security.PLAIN)),
-                        new Pair(
-                                "etcdctl on ours",
-                                Program.ETCDCTL,
-                                Programs::etcdctl,
-                                () -> Server.e3fx(folder.resolve("2"), 1, Security.PLAIN)),
-                        new Pair(
-                                "ours on etcd",
-                                Program.OURS,
-                                Programs::ours,
-                                () -> Server.etcd(folder.resolve("3"), 1, Security.PLAIN)),
-                        new Pair(
-                                "ours on ours",
-                                Program.OURS,
-                                Programs::ours,
-                                () -> Server.e3fx(folder.resolve("4"), 1, Security.PLAIN)));
+                List.of(Script.resource("keys.txt"), Script.resource("auth.txt"), Script.resource("cluster.txt"));
+        List<Pair> pairs = List.of(
+                new Pair(
+                        "etcdctl on etcd",
+                        Program.ETCDCTL,
+                        Programs::etcdctl,
+                        () -> Server.etcd(folder.resolve("1"), 1, Security.PLAIN)),
+                new Pair(
+                        "etcdctl on ours",
+                        Program.ETCDCTL,
+                        Programs::etcdctl,
+                        () -> Server.e3fx(folder.resolve("2"), 1, Security.PLAIN)),
+                new Pair(
+                        "ours on etcd",
+                        Program.OURS,
+                        Programs::ours,
+                        () -> Server.etcd(folder.resolve("3"), 1, Security.PLAIN)),
+                new Pair(
+                        "ours on ours",
+                        Program.OURS,
+                        Programs::ours,
+                        () -> Server.e3fx(folder.resolve("4"), 1, Security.PLAIN)));
 
         List<List<List<ProgramOutcome>>> outcomes = playAll(scripts, pairs);
 
@@ -69,12 +65,11 @@ class EtcdctlComparisonIT {
         for (int i = 1; i < pairs.size(); i++) {
             Pair pair = pairs.get(i);
             for (int j = 0; j < scripts.size(); j++) {
-                for (String difference :
-                        ScriptComparison.differences(
-                                scripts.get(j),
-                                outcomes.getFirst().get(j),
-                                pair.kind(),
-                                outcomes.get(i).get(j))) {
+                for (String difference : ScriptComparison.differences(
+                        scripts.get(j),
+                        outcomes.getFirst().get(j),
+                        pair.kind(),
+                        outcomes.get(i).get(j))) {
                     differences.add(pair.name() + ": " + difference);
                 }
             }
@@ -83,22 +78,20 @@ class EtcdctlComparisonIT {
     }
 
     /** For each pair, for each script, the outcome of each step. */
-    private static List<List<List<ProgramOutcome>>> playAll(List<Script> scripts, List<Pair> pairs)
-            throws Exception {
+    private static List<List<List<ProgramOutcome>>> playAll(List<Script> scripts, List<Pair> pairs) throws Exception {
         try (ExecutorService players = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<List<List<ProgramOutcome>>>> played = new ArrayList<>();
             for (Pair pair : pairs) {
-                played.add(
-                        players.submit(() -> {
-                            try (Server server = pair.server().call()) {
-                                ScriptPlayer player = new ScriptPlayer(pair.program(), server);
-                                List<List<ProgramOutcome>> outcomes = new ArrayList<>();
-                                for (Script script : scripts) {
-                                    outcomes.add(player.play(script));
-                                }
-                                return outcomes;
-                            }
-                        }));
+                played.add(players.submit(() -> {
+                    try (Server server = pair.server().call()) {
+                        ScriptPlayer player = new ScriptPlayer(pair.program(), server);
+                        List<List<ProgramOutcome>> outcomes = new ArrayList<>();
+                        for (Script script : scripts) {
+                            outcomes.add(player.play(script));
+                        }
+                        return outcomes;
+                    }
+                }));
             }
             List<List<List<ProgramOutcome>>> outcomes = new ArrayList<>();
             for (Future<List<List<ProgramOutcome>>> future : played) {

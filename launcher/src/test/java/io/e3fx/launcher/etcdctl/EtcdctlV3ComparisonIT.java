@@ -29,7 +29,8 @@ class EtcdctlV3ComparisonIT {
 
     private record Pair(Program kind, ScriptPlayer.Program program, Start server) {}
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void everyStepIsTheSame() throws Exception {
@@ -37,12 +38,11 @@ class EtcdctlV3ComparisonIT {
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();
         Script script = Script.resource("v3.txt");
-        List<Pair> pairs =
-                List.of(
-                        new Pair(Program.ETCDCTL, Programs::etcdctl, Server::etcd),
-                        new Pair(Program.ETCDCTL, Programs::etcdctl, Server::e3fx),
-                        new Pair(Program.OURS, Programs::ours, Server::etcd),
-                        new Pair(Program.OURS, Programs::ours, Server::e3fx));
+        List<Pair> pairs = List.of(
+                new Pair(Program.ETCDCTL, Programs::etcdctl, Server::etcd),
+                new Pair(Program.ETCDCTL, Programs::etcdctl, Server::e3fx),
+                new Pair(Program.OURS, Programs::ours, Server::etcd),
+                new Pair(Program.OURS, Programs::ours, Server::e3fx));
 
         List<Future<List<ProgramOutcome>>> played = new ArrayList<>();
         try (ExecutorService players = Executors.newVirtualThreadPerTaskExecutor()) {

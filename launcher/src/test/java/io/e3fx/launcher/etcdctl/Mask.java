@@ -8,17 +8,13 @@ import java.util.stream.Collectors;
 /** Covers what is each cluster's own in outputs of the v3 API: IDs, terms, versions, sizes and times; and what Go's client logs. */
 final class Mask {
 
-    private static final Pattern JSON_NUMBER =
-            Pattern.compile(
-                    "(\"(?:cluster_id|member_id|raft_term|lease|ID|id|leader|dbSize(?:InUse)?|raft[A-Z]\\w+)\":)[0-9]+");
+    private static final Pattern JSON_NUMBER = Pattern.compile(
+            "(\"(?:cluster_id|member_id|raft_term|lease|ID|id|leader|dbSize(?:InUse)?|raft[A-Z]\\w+)\":)[0-9]+");
     private static final Pattern FIELD =
-            Pattern.compile(
-                    "(\"(?:ClusterID|MemberID|RaftTerm|Lease|ID|Leader|DBSize|Raft\\w*Index)\" : )[1-9][0-9]*");
+            Pattern.compile("(\"(?:ClusterID|MemberID|RaftTerm|Lease|ID|Leader|DBSize|Raft\\w*Index)\" : )[1-9][0-9]*");
     private static final Pattern STATUS =
-            Pattern.compile(
-                    "[0-9.]+ k?B([ ,|]+(?:true|false)[ ,|]+(?:true|false))(?:[ ,|]+[0-9]+){3}");
-    private static final Pattern ID =
-            Pattern.compile(" *(?:[$][A-Z]+[0-9]?\\b|\\b[0-9a-f]{12,16}\\b)");
+            Pattern.compile("[0-9.]+ k?B([ ,|]+(?:true|false)[ ,|]+(?:true|false))(?:[ ,|]+[0-9]+){3}");
+    private static final Pattern ID = Pattern.compile(" *(?:[$][A-Z]+[0-9]?\\b|\\b[0-9a-f]{12,16}\\b)");
     private static final Pattern TIME = Pattern.compile("[0-9.]+(?:µs|ms|s)\\b");
     private static final Pattern TOOK = Pattern.compile("(?:took\":\"|took = |true +[|] +).*");
     private static final Pattern VERSION = Pattern.compile("\\b3[.][4-6][.][0-9]+\\b");
@@ -33,11 +29,10 @@ final class Mask {
         out = VERSION.matcher(out).replaceAll("VERSION");
         out = ID.matcher(out).replaceAll(" ID");
         out = TABLE_ROW.matcher(out).replaceAll(Mask::narrow);
-        String err =
-                outcome.err()
-                        .lines()
-                        .filter(line -> !line.startsWith("{\"level\":"))
-                        .collect(Collectors.joining("\n"));
+        String err = outcome.err()
+                .lines()
+                .filter(line -> !line.startsWith("{\"level\":"))
+                .collect(Collectors.joining("\n"));
         return new ProgramOutcome(outcome.status(), timeless(out), timeless(err));
     }
 

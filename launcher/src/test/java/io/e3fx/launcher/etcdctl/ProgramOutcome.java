@@ -32,13 +32,13 @@ record ProgramOutcome(int status, String out, String err) {
      * are sorted, and leaders are only counted.
      */
     ProgramOutcome ofAnyMember() {
-        long leaders = out.lines().filter(line -> line.endsWith("isLeader=true")).count();
-        String sorted =
-                out.lines()
-                        .map(line -> line.replaceFirst("isLeader=(true|false)$", ""))
-                        .map(ProgramOutcome::sortedList)
-                        .sorted()
-                        .collect(Collectors.joining("\n", "", "\n"));
+        long leaders =
+                out.lines().filter(line -> line.endsWith("isLeader=true")).count();
+        String sorted = out.lines()
+                .map(line -> line.replaceFirst("isLeader=(true|false)$", ""))
+                .map(ProgramOutcome::sortedList)
+                .sorted()
+                .collect(Collectors.joining("\n", "", "\n"));
         return new ProgramOutcome(status, sorted + "leaders: " + leaders + "\n", err);
     }
 
@@ -56,8 +56,11 @@ record ProgramOutcome(int status, String out, String err) {
     private static String indented(String name, String text) {
         StringBuilder lines = new StringBuilder();
         text.lines()
-                .forEach(line ->
-                        lines.append("      ").append(name).append("| ").append(line).append('\n'));
+                .forEach(line -> lines.append("      ")
+                        .append(name)
+                        .append("| ")
+                        .append(line)
+                        .append('\n'));
         return lines.toString();
     }
 }

@@ -43,8 +43,8 @@ final class Programs {
         };
     }
 
-    static ScriptPlayer.Running etcdctl(
-            List<String> words, Map<String, String> environment, String input) throws IOException {
+    static ScriptPlayer.Running etcdctl(List<String> words, Map<String, String> environment, String input)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of("etcdctl"));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -67,7 +67,9 @@ final class Programs {
 
             @Override
             public void interrupt() throws Exception {
-                new ProcessBuilder("kill", "-INT", Long.toString(process.pid())).start().waitFor();
+                new ProcessBuilder("kill", "-INT", Long.toString(process.pid()))
+                        .start()
+                        .waitFor();
             }
 
             @Override
@@ -81,20 +83,17 @@ final class Programs {
         };
     }
 
-    static ScriptPlayer.Running ours(
-            List<String> words, Map<String, String> environment, String input) {
+    static ScriptPlayer.Running ours(List<String> words, Map<String, String> environment, String input) {
         List<String> arguments = new ArrayList<>(List.of("ctl"));
         arguments.addAll(words);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Console console =
-                new Console(
-                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8));
+        Console console = new Console(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
         FutureTask<Integer> status =
-                new FutureTask<>(
-                        () -> Main.run(console, environment, arguments.toArray(String[]::new)));
+                new FutureTask<>(() -> Main.run(console, environment, arguments.toArray(String[]::new)));
         Thread thread = Thread.ofPlatform().daemon().name("e3fx " + words).start(status);
         return new ScriptPlayer.Running() {
             @Override
@@ -121,15 +120,13 @@ final class Programs {
         private final Thread reader;
 
         Collected(InputStream from) {
-            this.reader =
-                    Thread.ofVirtual()
-                            .start(() -> {
-                                try (from) {
-                                    from.transferTo(bytes);
-                                } catch (IOException e) {
-                                    throw new UncheckedIOException(e);
-                                }
-                            });
+            this.reader = Thread.ofVirtual().start(() -> {
+                try (from) {
+                    from.transferTo(bytes);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
 
         String text() {

@@ -57,21 +57,13 @@ final class Relay implements AutoCloseable {
                 open.add(server);
                 AtomicBoolean isWatch = new AtomicBoolean();
                 Thread.ofVirtual()
-                        .start(() ->
-                                copy(
-                                        client,
-                                        server,
-                                        request -> isWatch.set(request.contains("wait=true"))));
+                        .start(() -> copy(client, server, request -> isWatch.set(request.contains("wait=true"))));
                 Thread.ofVirtual()
-                        .start(() ->
-                                copy(
-                                        server,
-                                        client,
-                                        _ -> {
-                                            if (isWatch.getAndSet(false)) {
-                                                watches.incrementAndGet();
-                                            }
-                                        }));
+                        .start(() -> copy(server, client, _ -> {
+                            if (isWatch.getAndSet(false)) {
+                                watches.incrementAndGet();
+                            }
+                        }));
             } catch (IOException e) {
                 // No server yet, or no more.
             }

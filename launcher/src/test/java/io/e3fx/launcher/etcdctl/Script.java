@@ -47,12 +47,11 @@ record Script(String name, List<Step> steps) {
         Step.Strictness strictness = Step.Strictness.EXACT;
         List<String> words = new ArrayList<>(words(line));
         if (words.size() > 2 && words.get(words.size() - 2).equals("#")) {
-            strictness =
-                    switch (words.removeLast()) {
-                        case "usage" -> Step.Strictness.USAGE;
-                        case "error" -> Step.Strictness.SOME_ERROR;
-                        case String other -> throw bad(number, other);
-                    };
+            strictness = switch (words.removeLast()) {
+                case "usage" -> Step.Strictness.USAGE;
+                case "error" -> Step.Strictness.SOME_ERROR;
+                case String other -> throw bad(number, other);
+            };
             words.removeLast();
         }
         if (words.getFirst().equals("wait")) {

@@ -16,8 +16,7 @@ final class ScriptComparison {
     }
 
     /** The time that is left differs by when one looks. */
-    private static final Pattern TTL =
-            Pattern.compile("(?:\\nTTL: |\"ttl\":|\"TTL\" : |remaining\\()([0-9]+)");
+    private static final Pattern TTL = Pattern.compile("(?:\\nTTL: |\"ttl\":|\"TTL\" : |remaining\\()([0-9]+)");
 
     private static final Pattern EXPIRATION = Pattern.compile("\"expiration\":\"[^\"]+\"");
 
@@ -33,29 +32,24 @@ final class ScriptComparison {
      * @param actual of the program, one for each step
      */
     static List<String> differences(
-            Script script,
-            List<ProgramOutcome> expected,
-            Program program,
-            List<ProgramOutcome> actual) {
+            Script script, List<ProgramOutcome> expected, Program program, List<ProgramOutcome> actual) {
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < script.steps().size(); i++) {
             Step step = script.steps().get(i);
             ProgramOutcome wanted = expected.get(i);
             ProgramOutcome given = actual.get(i);
             difference(step, wanted, program, given)
-                    .ifPresent(what ->
-                            differences.add(
-                                    script.name()
-                                            + ":"
-                                            + step.line()
-                                            + ": "
-                                            + step.text()
-                                            + "\n  "
-                                            + what
-                                            + " differs\n    expected "
-                                            + wanted
-                                            + "    actual "
-                                            + given));
+                    .ifPresent(what -> differences.add(script.name()
+                            + ":"
+                            + step.line()
+                            + ": "
+                            + step.text()
+                            + "\n  "
+                            + what
+                            + " differs\n    expected "
+                            + wanted
+                            + "    actual "
+                            + given));
         }
         return differences;
     }
@@ -67,19 +61,15 @@ final class ScriptComparison {
             return Optional.of("exit status");
         }
         if (strictness == Step.Strictness.USAGE && program == Program.OURS) {
-            return given.out().isEmpty() && given.err().isEmpty()
-                    ? Optional.of("usage")
-                    : Optional.empty();
+            return given.out().isEmpty() && given.err().isEmpty() ? Optional.of("usage") : Optional.empty();
         }
         if (!sameText(wanted.out(), given.out())) {
             return Optional.of("standard output");
         }
-        boolean sameError =
-                switch (strictness) {
-                    case EXACT, USAGE ->
-                            withoutNoise(wanted.err()).equals(withoutNoise(given.err()));
-                    case SOME_ERROR -> wanted.err().isEmpty() == given.err().isEmpty();
-                };
+        boolean sameError = switch (strictness) {
+            case EXACT, USAGE -> withoutNoise(wanted.err()).equals(withoutNoise(given.err()));
+            case SOME_ERROR -> wanted.err().isEmpty() == given.err().isEmpty();
+        };
         return sameError ? Optional.empty() : Optional.of("standard error");
     }
 
@@ -100,16 +90,16 @@ final class ScriptComparison {
     }
 
     private static String timeless(String text) {
-        String noTtl =
-                TTL.matcher(text)
-                        .replaceAll(match ->
-                                Matcher.quoteReplacement(
-                                        match.group().replaceFirst("[0-9]+$", "N")));
+        String noTtl = TTL.matcher(text)
+                .replaceAll(match -> Matcher.quoteReplacement(match.group().replaceFirst("[0-9]+$", "N")));
         return EXPIRATION.matcher(noTtl).replaceAll("\"expiration\":\"T\"");
     }
 
     private static List<Long> ttls(String text) {
-        return TTL.matcher(text).results().map(match -> Long.valueOf(match.group(1))).toList();
+        return TTL.matcher(text)
+                .results()
+                .map(match -> Long.valueOf(match.group(1)))
+                .toList();
     }
 
     /** Without empty lines and our advice, and without what etcdctl's prompt complains about when there is no terminal. */

@@ -11,10 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The comparison can fail, and says where. */
 class ScriptComparisonTest {
 
-    private static final Script SCRIPT =
-            Script.parse(
-                    "test.txt",
-                    """
+    private static final Script SCRIPT = Script.parse("test.txt", """
                     # two steps
                     etcdctl get /a
 
@@ -23,10 +20,7 @@ class ScriptComparisonTest {
 
     private static final ProgramOutcome FIRST = new ProgramOutcome(0, "one\n", "");
     private static final ProgramOutcome SECOND =
-            new ProgramOutcome(
-                    0,
-                    "{\"key\":\"/b\",\"expiration\":\"2026-11-22T18:25:14.1Z\",\"ttl\":100}\n",
-                    "");
+            new ProgramOutcome(0, "{\"key\":\"/b\",\"expiration\":\"2026-11-22T18:25:14.1Z\",\"ttl\":100}\n", "");
 
     @Test
     void equalOutcomesHaveNoDifferences() {
@@ -39,8 +33,7 @@ class ScriptComparisonTest {
         assertThat(differences(Program.ETCDCTL, new ProgramOutcome(0, "One\n", ""), SECOND))
                 .singleElement()
                 .asString()
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         test.txt:2: etcdctl get /a
                           standard output differs
                             expected status 0
@@ -52,7 +45,8 @@ class ScriptComparisonTest {
 
     @Test
     void aMissingEndOfLineIsADifference() {
-        assertThat(differences(Program.OURS, new ProgramOutcome(0, "one", ""), SECOND)).hasSize(1);
+        assertThat(differences(Program.OURS, new ProgramOutcome(0, "one", ""), SECOND))
+                .hasSize(1);
     }
 
     @Test
@@ -73,11 +67,7 @@ class ScriptComparisonTest {
 
     @Test
     void adviceIsNoDifference() {
-        assertThat(
-                        differences(
-                                Program.OURS,
-                                new ProgramOutcome(0, "one\n", "Try: x --help\n"),
-                                SECOND))
+        assertThat(differences(Program.OURS, new ProgramOutcome(0, "one\n", "Try: x --help\n"), SECOND))
                 .isEmpty();
     }
 
@@ -96,38 +86,21 @@ class ScriptComparisonTest {
     @Test
     void ofUsageOnlyTheStatusCountsAndThatSomethingWasSaid() {
         Script script = Script.parse("usage.txt", "etcdctl ls --nosuch # usage");
-        List<ProgramOutcome> etcdctl =
-                List.of(new ProgramOutcome(1, "Incorrect Usage: x\n", "x\n"));
+        List<ProgramOutcome> etcdctl = List.of(new ProgramOutcome(1, "Incorrect Usage: x\n", "x\n"));
 
-        assertThat(
-                        ScriptComparison.differences(
-                                script,
-                                etcdctl,
-                                Program.OURS,
-                                List.of(new ProgramOutcome(1, "", "unknown\n"))))
+        assertThat(ScriptComparison.differences(
+                        script, etcdctl, Program.OURS, List.of(new ProgramOutcome(1, "", "unknown\n"))))
                 .isEmpty();
-        assertThat(
-                        ScriptComparison.differences(
-                                script,
-                                etcdctl,
-                                Program.OURS,
-                                List.of(new ProgramOutcome(1, "", ""))))
+        assertThat(ScriptComparison.differences(script, etcdctl, Program.OURS, List.of(new ProgramOutcome(1, "", ""))))
                 .hasSize(1);
-        assertThat(
-                        ScriptComparison.differences(
-                                script,
-                                etcdctl,
-                                Program.ETCDCTL,
-                                List.of(new ProgramOutcome(1, "", "unknown\n"))))
+        assertThat(ScriptComparison.differences(
+                        script, etcdctl, Program.ETCDCTL, List.of(new ProgramOutcome(1, "", "unknown\n"))))
                 .hasSize(1);
     }
 
     @Test
     void scriptsAreReadAsAPersonTypesThem() {
-        Script script =
-                Script.parse(
-                        "all.txt",
-                        """
+        Script script = Script.parse("all.txt", """
                         # comment
                         A=1 B= etcdctl set '/a b' '' & # error
                         printf 'x\\ny' | etcdctl mk /k
@@ -161,9 +134,7 @@ class ScriptComparisonTest {
         return new ProgramOutcome(0, SECOND.out().replace("100", ttl).replace("14.1Z", "15Z"), "");
     }
 
-    private static List<String> differences(
-            Program program, ProgramOutcome first, ProgramOutcome second) {
-        return ScriptComparison.differences(
-                SCRIPT, List.of(FIRST, SECOND), program, List.of(first, second));
+    private static List<String> differences(Program program, ProgramOutcome first, ProgramOutcome second) {
+        return ScriptComparison.differences(SCRIPT, List.of(FIRST, SECOND), program, List.of(first, second));
     }
 }

@@ -27,8 +27,7 @@ final class ScriptPlayer {
     /** Starts a command. */
     @FunctionalInterface
     interface Program {
-        Running start(List<String> words, Map<String, String> environment, String input)
-                throws IOException;
+        Running start(List<String> words, Map<String, String> environment, String input) throws IOException;
     }
 
     private final Program program;
@@ -55,8 +54,7 @@ final class ScriptPlayer {
             return outcomes;
         } catch (Exception | AssertionError e) {
             Step step = script.steps().get(outcomes.size());
-            throw new AssertionError(
-                    script.name() + ":" + step.line() + ": " + step.text() + " at " + server, e);
+            throw new AssertionError(script.name() + ":" + step.line() + ": " + step.text() + " at " + server, e);
         } finally {
             if (background.isPresent()) {
                 background.get().interrupt();
@@ -98,8 +96,7 @@ final class ScriptPlayer {
         if (run.words().contains("keep-alive") || run.text().contains("--rev=")) {
             return ProgramOutcome.BEGUN;
         }
-        ClusterFixture.await(
-                "the watch has begun", ClusterFixture.PATIENCE, () -> server.watches() > watches);
+        ClusterFixture.await("the watch has begun", ClusterFixture.PATIENCE, () -> server.watches() > watches);
         return ProgramOutcome.BEGUN;
     }
 
@@ -108,21 +105,17 @@ final class ScriptPlayer {
         background = Optional.empty();
         return lines == 0 || outcome.out().lines().count() == lines
                 ? outcome
-                : new ProgramOutcome(
-                        outcome.status(), outcome.out() + "(more than expected)\n", outcome.err());
+                : new ProgramOutcome(outcome.status(), outcome.out() + "(more than expected)\n", outcome.err());
     }
 
     private String filled(String word) throws Exception {
         String filled = word;
-        List<String> longestFirst =
-                server.names().keySet().stream()
-                        .sorted(Comparator.comparing(String::length).reversed())
-                        .toList();
+        List<String> longestFirst = server.names().keySet().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .toList();
         for (String name : longestFirst) {
             filled = filled.replace("$" + name, server.names().getOrDefault(name, ""));
         }
-        return filled.contains("$INDEX")
-                ? filled.replace("$INDEX", Long.toString(server.etcdIndex()))
-                : filled;
+        return filled.contains("$INDEX") ? filled.replace("$INDEX", Long.toString(server.etcdIndex())) : filled;
     }
 }

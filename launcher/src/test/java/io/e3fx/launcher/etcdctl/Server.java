@@ -56,8 +56,7 @@ final class Server implements AutoCloseable {
     private final V2Client client;
     private final Map<String, String> environment = new HashMap<>();
 
-    private Server(List<String> program, Path folder, int size, Security security)
-            throws IOException {
+    private Server(List<String> program, Path folder, int size, Security security) throws IOException {
         this.program = program.getFirst();
         List<Integer> free = ClusterFixture.freePorts(2 * size + 1);
         List<Integer> clientPorts = free.subList(0, size);
@@ -65,30 +64,25 @@ final class Server implements AutoCloseable {
             names.put("PEER" + SUFFIXES.get(i), "http://127.0.0.1:" + free.get(size + i));
         }
         names.put("NOBODY", "127.0.0.1:" + free.getLast());
-        String initialCluster =
-                SUFFIXES.subList(0, size).stream()
-                        .map(suffix -> "member" + suffix + "=" + names.get("PEER" + suffix))
-                        .collect(Collectors.joining(","));
+        String initialCluster = SUFFIXES.subList(0, size).stream()
+                .map(suffix -> "member" + suffix + "=" + names.get("PEER" + suffix))
+                .collect(Collectors.joining(","));
         for (int i = 0; i < size; i++) {
             String suffix = SUFFIXES.get(i);
             Relay relay = new Relay(clientPorts.get(i));
             names.put("ENDPOINT" + suffix, security.scheme + "://127.0.0.1:" + relay.port());
             names.put("ADDRESS" + suffix, "127.0.0.1:" + relay.port());
-            Process process =
-                    start(
-                            program,
-                            folder.resolve("member" + suffix),
-                            flags(
-                                    security,
-                                    "--name=member" + suffix,
-                                    "--listen-client-urls="
-                                            + security.scheme
-                                            + "://127.0.0.1:"
-                                            + clientPorts.get(i),
-                                    "--advertise-client-urls=" + names.get("ENDPOINT" + suffix),
-                                    "--listen-peer-urls=" + names.get("PEER" + suffix),
-                                    "--initial-advertise-peer-urls=" + names.get("PEER" + suffix),
-                                    "--initial-cluster=" + initialCluster));
+            Process process = start(
+                    program,
+                    folder.resolve("member" + suffix),
+                    flags(
+                            security,
+                            "--name=member" + suffix,
+                            "--listen-client-urls=" + security.scheme + "://127.0.0.1:" + clientPorts.get(i),
+                            "--advertise-client-urls=" + names.get("ENDPOINT" + suffix),
+                            "--listen-peer-urls=" + names.get("PEER" + suffix),
+                            "--initial-advertise-peer-urls=" + names.get("PEER" + suffix),
+                            "--initial-cluster=" + initialCluster));
             members.put(suffix, new Running(process, relay));
         }
         environment.put("ETCDCTL_ENDPOINTS", endpoints());
@@ -100,13 +94,11 @@ final class Server implements AutoCloseable {
             environment.put("ETCDCTL_CA_FILE", certificate("ca"));
             environment.put("ETCDCTL_CERT_FILE", certificate("client-ec"));
             environment.put("ETCDCTL_KEY_FILE", certificate("client-ec-key"));
-            options =
-                    options.withTls(
-                            new TlsFiles(
-                                            Optional.of(Path.of(certificate("ca"))),
-                                            Optional.of(Path.of(certificate("client-ec"))),
-                                            Optional.of(Path.of(certificate("client-ec-key"))))
-                                    .context());
+            options = options.withTls(new TlsFiles(
+                            Optional.of(Path.of(certificate("ca"))),
+                            Optional.of(Path.of(certificate("client-ec"))),
+                            Optional.of(Path.of(certificate("client-ec-key"))))
+                    .context());
         }
         client = new V2Client(Endpoint.parseList(endpoints()), options);
     }
@@ -119,19 +111,18 @@ final class Server implements AutoCloseable {
     /** Ours; it is ready. */
     static Server e3fx(Path folder, int size, Security security) throws Exception {
         NodeRuntime runtime = NodeRuntime.find();
-        return ready(
-                new Server(
-                        List.of(
-                                runtime.javaHome().resolve("bin").resolve("java").toString(),
-                                "-Xmx256m",
-                                "-XX:+UseSerialGC",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-jar",
-                                runtime.nodeJar().toString()),
-                        folder,
-                        size,
-                        security));
+        return ready(new Server(
+                List.of(
+                        runtime.javaHome().resolve("bin").resolve("java").toString(),
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "-jar",
+                        runtime.nodeJar().toString()),
+                folder,
+                size,
+                security));
     }
 
     /** The variables that etcdctl needs to find the members and to be let in. */
@@ -153,8 +144,7 @@ final class Server implements AutoCloseable {
 
     /** Waits until all members that are up list the same members, and learns the ID of one that was added. */
     void settle() throws Exception {
-        ClusterFixture.await(
-                "the same members everywhere", ClusterFixture.PATIENCE, this::isSettled);
+        ClusterFixture.await("the same members everywhere", ClusterFixture.PATIENCE, this::isSettled);
     }
 
     /** Learns the ID of a lease that was granted. */
@@ -167,7 +157,9 @@ final class Server implements AutoCloseable {
 
     /** How many watches have begun so far. */
     int watches() {
-        return members.values().stream().mapToInt(member -> member.relay().watches()).sum();
+        return members.values().stream()
+                .mapToInt(member -> member.relay().watches())
+                .sum();
     }
 
     /** The index of the last change. */
@@ -202,10 +194,7 @@ final class Server implements AutoCloseable {
                 return false;
             }
         }
-        known.stream()
-                .filter(Member::isUnstarted)
-                .findFirst()
-                .ifPresent(member -> names.put("ADDED", member.id()));
+        known.stream().filter(Member::isUnstarted).findFirst().ifPresent(member -> names.put("ADDED", member.id()));
         return true;
     }
 
@@ -221,8 +210,7 @@ final class Server implements AutoCloseable {
 
     /** Waits until a member can be added: that is refused while the members are not connected for 5 s. */
     void awaitChangesAreTaken() throws Exception {
-        ClusterFixture.await(
-                "changes of members are taken", ClusterFixture.PATIENCE, this::isChangeTaken);
+        ClusterFixture.await("changes of members are taken", ClusterFixture.PATIENCE, this::isChangeTaken);
     }
 
     private boolean isChangeTaken() throws InterruptedException {
@@ -294,16 +282,14 @@ final class Server implements AutoCloseable {
         return Path.of("src/test/resources/tls", name + ".pem").toAbsolutePath().toString();
     }
 
-    private static Process start(List<String> program, Path folder, List<String> flags)
-            throws IOException {
+    private static Process start(List<String> program, Path folder, List<String> flags) throws IOException {
         Files.createDirectories(folder);
         List<String> command = new ArrayList<>(program);
         command.add("--data-dir=" + folder.resolve("data"));
         command.addAll(flags);
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
         return builder.start();
     }

@@ -24,8 +24,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
     private static final String ADMINISTRATION_ERROR = "{\"message\":\"Internal Server Error\"}";
 
     private static final Pattern KEYS_ERROR =
-            Pattern.compile(
-                    "\\{\"errorCode\":\\d{3},\"message\":\"[^\"]+\",\"cause\":\"[^\n]*\",\"index\":\\d+}\n");
+            Pattern.compile("\\{\"errorCode\":\\d{3},\"message\":\"[^\"]+\",\"cause\":\"[^\n]*\",\"index\":\\d+}\n");
     private static final Pattern OTHER_ERROR = Pattern.compile("\\{\"message\":\"[^\n]*\"}");
     private static final Pattern PLAIN_ERROR = Pattern.compile("[ -~\n]*");
 
@@ -36,8 +35,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
     static AnswerCheck of(FuzzedRequest request, byte[] received) {
         List<String> findings = new ArrayList<>();
         if (request.isHttp2() && !startsWith(received, "HTTP/1")) {
-            return new AnswerCheck(
-                    List.of(), isOfFrames(received) ? List.of() : List.of("a frame breaks off"));
+            return new AnswerCheck(List.of(), isOfFrames(received) ? List.of() : List.of("a frame breaks off"));
         }
         StrictAnswers.All all;
         try {
@@ -50,8 +48,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
         }
         all.answers().forEach(answer -> check(answer, findings));
         if (!request.contained().isEmpty()
-                && all.answers().stream()
-                        .noneMatch(answer -> answer.text().contains(request.contained()))) {
+                && all.answers().stream().noneMatch(answer -> answer.text().contains(request.contained()))) {
             findings.add("not the answer to this request");
         }
         return new AnswerCheck(all.answers(), findings);
@@ -62,9 +59,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
         if (answer.status() >= 500 && !isAllowed(answer)) {
             findings.add("an error of the server");
         }
-        if (answer.status() >= 400
-                && !text.isEmpty()
-                && !hasFormOfAnError(answer.headers(), text)) {
+        if (answer.status() >= 400 && !text.isEmpty() && !hasFormOfAnError(answer.headers(), text)) {
             findings.add("neither etcd's form of an error nor a plain text");
         }
         if (text.contains("Exception") || text.contains("\tat ")) {
@@ -80,7 +75,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
     private static boolean hasFormOfAnError(Map<String, String> headers, String text) {
         return switch (headers.getOrDefault("content-type", "")) {
             case "application/json" ->
-                    KEYS_ERROR.matcher(text).matches() || OTHER_ERROR.matcher(text).matches();
+                KEYS_ERROR.matcher(text).matches() || OTHER_ERROR.matcher(text).matches();
             case "text/plain; charset=utf-8" -> PLAIN_ERROR.matcher(text).matches();
             default -> false;
         };

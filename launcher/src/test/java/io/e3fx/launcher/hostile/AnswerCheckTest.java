@@ -23,30 +23,26 @@ class AnswerCheckTest {
         assertThat(findings("404 Not Found", JSON, NOT_FOUND)).isEmpty();
         assertThat(findings("404 Not Found", JSON, NOT_FOUND.replace("/a", "\u00dd\u0085")))
                 .isEmpty();
-        assertThat(findings("404 Not Found", JSON, "{\"message\":\"No member\"}")).isEmpty();
+        assertThat(findings("404 Not Found", JSON, "{\"message\":\"No member\"}"))
+                .isEmpty();
         assertThat(findings("400 Bad Request", TEXT, "400 Bad Request")).isEmpty();
         assertThat(findings("400 Bad Request", "", "")).isEmpty();
         assertThat(findings("505 HTTP Version Not Supported", TEXT, "505 Not")).isEmpty();
         assertThat(findings("500 Server Error", JSON, "{\"message\":\"Internal Server Error\"}"))
                 .isEmpty();
-        assertThat(
-                        of(
-                                        "PUT",
-                                        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
-                                                + "3\r\nabc\r\n0\r\n\r\n")
-                                .findings())
+        assertThat(of("PUT", "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + "3\r\nabc\r\n0\r\n\r\n")
+                        .findings())
                 .isEmpty();
-        assertThat(of("HEAD", "HTTP/1.1 200 OK\r\nContent-Length: 7\r\n\r\n").findings()).isEmpty();
+        assertThat(of("HEAD", "HTTP/1.1 200 OK\r\nContent-Length: 7\r\n\r\n").findings())
+                .isEmpty();
         assertThat(of("PUT", "").findings()).isEmpty();
     }
 
     @Test
     void serverErrorThatIsNotStatedIsFound() {
         String error = "{\"errorCode\":300,\"message\":\"Raft\",\"cause\":\"\",\"index\":7}\n";
-        assertThat(findings("500 Server Error", JSON, error))
-                .containsExactly("an error of the server");
-        assertThat(findings("503 Service Unavailable", TEXT, "busy"))
-                .containsExactly("an error of the server");
+        assertThat(findings("500 Server Error", JSON, error)).containsExactly("an error of the server");
+        assertThat(findings("503 Service Unavailable", TEXT, "busy")).containsExactly("an error of the server");
     }
 
     @Test
@@ -105,15 +101,14 @@ class AnswerCheckTest {
     @Test
     void answerToAnotherRequestIsFound() {
         String received = answer("404 Not Found", JSON, NOT_FOUND);
-        assertThat(
-                        AnswerCheck.of(request("GET", "/v2/keys/a", "\"/a\""), bytes(received))
-                                .findings())
+        assertThat(AnswerCheck.of(request("GET", "/v2/keys/a", "\"/a\""), bytes(received))
+                        .findings())
                 .isEmpty();
-        assertThat(
-                        AnswerCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes(received))
-                                .findings())
+        assertThat(AnswerCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes(received))
+                        .findings())
                 .containsExactly("not the answer to this request");
-        assertThat(AnswerCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes("")).findings())
+        assertThat(AnswerCheck.of(request("GET", "/v2/keys/b", "\"/b\""), bytes(""))
+                        .findings())
                 .containsExactly("not the answer to this request");
     }
 
@@ -121,11 +116,8 @@ class AnswerCheckTest {
     void changesAreCountedByWhatTheAnswersSay() {
         List<String> methods = List.of("PUT", "GET", "PUT", "GET");
         String created = answer("201 Created", JSON, CREATED);
-        byte[] received =
-                bytes(created + created + answer("404 Not Found", JSON, NOT_FOUND) + "HTTP/1.1 2");
-        FuzzedRequest request =
-                new FuzzedRequest(
-                        "", List.of(bytes("?wait=true")), methods, "", Ending.HALF_CLOSED);
+        byte[] received = bytes(created + created + answer("404 Not Found", JSON, NOT_FOUND) + "HTTP/1.1 2");
+        FuzzedRequest request = new FuzzedRequest("", List.of(bytes("?wait=true")), methods, "", Ending.HALF_CLOSED);
         AnswerCheck check = AnswerCheck.of(request, received);
 
         assertThat(check.changes(methods)).isOne();
@@ -143,17 +135,11 @@ class AnswerCheckTest {
 
     @Test
     void clientOfHttp2IsAnsweredInWholeFrames() {
-        FuzzedRequest request =
-                new FuzzedRequest(
-                        "made",
-                        List.of(bytes(FuzzedRequest.PREFACE)),
-                        List.of("GET"),
-                        "",
-                        Ending.HALF_CLOSED);
+        FuzzedRequest request = new FuzzedRequest(
+                "made", List.of(bytes(FuzzedRequest.PREFACE)), List.of("GET"), "", Ending.HALF_CLOSED);
         String frame = "\0\0\2\4\0\0\0\0\0ab";
         assertThat(AnswerCheck.of(request, bytes(frame + frame)).findings()).isEmpty();
-        assertThat(AnswerCheck.of(request, bytes(frame + "\0\0")).findings())
-                .containsExactly("a frame breaks off");
+        assertThat(AnswerCheck.of(request, bytes(frame + "\0\0")).findings()).containsExactly("a frame breaks off");
     }
 
     private static AnswerCheck of(String method, String received) {
@@ -162,8 +148,7 @@ class AnswerCheckTest {
 
     private static FuzzedRequest request(String method, String target, String contained) {
         byte[] sent = bytes(method + " " + target + " HTTP/1.1\r\n\r\n");
-        return new FuzzedRequest(
-                "made", List.of(sent), List.of(method), contained, Ending.HALF_CLOSED);
+        return new FuzzedRequest("made", List.of(sent), List.of(method), contained, Ending.HALF_CLOSED);
     }
 
     private static byte[] bytes(String text) {

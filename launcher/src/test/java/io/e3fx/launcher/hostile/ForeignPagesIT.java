@@ -36,52 +36,40 @@ class ForeignPagesIT {
     private static final String JSON = "Content-Type: application/json\r\n";
     private static final String TEXT = "Content-Type: text/plain\r\n";
 
-    private static final List<String> READS =
-            List.of(
-                    "/v2/keys",
-                    "/v2/keys/secret",
-                    "/v2/keys/secret?quorum=true",
-                    "/v2/keys/secret?wait=true&waitIndex=1",
-                    "/v2/members",
-                    "/v2/members/leader",
-                    "/v2/auth/enable",
-                    "/v2/auth/users",
-                    "/v2/auth/roles",
-                    "/v2/machines",
-                    "/v2/stats/self",
-                    "/v2/stats/store",
-                    "/v2/stats/leader",
-                    "/metrics",
-                    "/debug/vars",
-                    "/version",
-                    "/health");
+    private static final List<String> READS = List.of(
+            "/v2/keys",
+            "/v2/keys/secret",
+            "/v2/keys/secret?quorum=true",
+            "/v2/keys/secret?wait=true&waitIndex=1",
+            "/v2/members",
+            "/v2/members/leader",
+            "/v2/auth/enable",
+            "/v2/auth/users",
+            "/v2/auth/roles",
+            "/v2/machines",
+            "/v2/stats/self",
+            "/v2/stats/store",
+            "/v2/stats/leader",
+            "/metrics",
+            "/debug/vars",
+            "/version",
+            "/health");
 
-    private static final List<Sent> WRITES =
-            List.of(
-                    new Sent("PUT", "/v2/keys/pwned", FORM, "value=1"),
-                    new Sent("PUT", "/v2/keys/pwned?value=1", "", ""),
-                    new Sent("POST", "/v2/keys/pwned", FORM, "value=1"),
-                    new Sent("POST", "/v2/keys/pwned?value=1", TEXT, "x=y"),
-                    new Sent(
-                            "POST",
-                            "/v2/keys/pwned?value=1",
-                            "Content-Type: multipart/form-data; boundary=b\r\n",
-                            "--b--"),
-                    new Sent("DELETE", "/v2/keys/secret", "", ""),
-                    new Sent(
-                            "POST", "/v2/members", JSON, "{\"peerURLs\":[\"http://evil.test:1\"]}"),
-                    new Sent(
-                            "POST", "/v2/members", TEXT, "{\"peerURLs\":[\"http://evil.test:1\"]}"),
-                    new Sent("DELETE", "/v2/members/1", "", ""),
-                    new Sent(
-                            "PUT",
-                            "/v2/auth/users/root",
-                            TEXT,
-                            "{\"user\":\"root\",\"password\":\"evil\"}"),
-                    new Sent("PUT", "/v2/auth/roles/evil", JSON, "{\"role\":\"evil\"}"),
-                    new Sent("PUT", "/v2/auth/enable", "", ""),
-                    new Sent("POST", "/e3fx/v1/admin/snapshot", TEXT, ""),
-                    new Sent("POST", "/version", TEXT, "x"));
+    private static final List<Sent> WRITES = List.of(
+            new Sent("PUT", "/v2/keys/pwned", FORM, "value=1"),
+            new Sent("PUT", "/v2/keys/pwned?value=1", "", ""),
+            new Sent("POST", "/v2/keys/pwned", FORM, "value=1"),
+            new Sent("POST", "/v2/keys/pwned?value=1", TEXT, "x=y"),
+            new Sent("POST", "/v2/keys/pwned?value=1", "Content-Type: multipart/form-data; boundary=b\r\n", "--b--"),
+            new Sent("DELETE", "/v2/keys/secret", "", ""),
+            new Sent("POST", "/v2/members", JSON, "{\"peerURLs\":[\"http://evil.test:1\"]}"),
+            new Sent("POST", "/v2/members", TEXT, "{\"peerURLs\":[\"http://evil.test:1\"]}"),
+            new Sent("DELETE", "/v2/members/1", "", ""),
+            new Sent("PUT", "/v2/auth/users/root", TEXT, "{\"user\":\"root\",\"password\":\"evil\"}"),
+            new Sent("PUT", "/v2/auth/roles/evil", JSON, "{\"role\":\"evil\"}"),
+            new Sent("PUT", "/v2/auth/enable", "", ""),
+            new Sent("POST", "/e3fx/v1/admin/snapshot", TEXT, ""),
+            new Sent("POST", "/version", TEXT, "x"));
 
     private MemberProcesses usual;
     private MemberProcesses opened;
@@ -101,13 +89,12 @@ class ForeignPagesIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         usual = MemberProcesses.start(folder.resolve("usual"), 1);
-        opened =
-                MemberProcesses.start(
-                        folder.resolve("opened"),
-                        1,
-                        "--cors=http://app.test",
-                        "--host-whitelist=kv.test",
-                        "--advertise-client-urls=http://member.test:2379");
+        opened = MemberProcesses.start(
+                folder.resolve("opened"),
+                1,
+                "--cors=http://app.test",
+                "--host-whitelist=kv.test",
+                "--advertise-client-urls=http://member.test:2379");
         for (MemberProcesses member : List.of(usual, opened)) {
             Sent secret = new Sent("PUT", "/v2/keys/secret", FORM, "value=s");
             assertThat(answer(member, secret, own(member)).status()).isEqualTo(201);
@@ -128,8 +115,7 @@ class ForeignPagesIT {
                 "Sec-Fetch-Site: cross-site|Sec-Fetch-Mode: no-cors|" + EVIL,
                 "Sec-Fetch-Site: cross-site|Sec-Fetch-Mode: cors|" + EVIL,
                 "Sec-Fetch-Site: cross-site|Sec-Fetch-Mode: navigate|Origin: null",
-                "Sec-Fetch-Site: cross-site|Sec-Fetch-Mode: websocket|Upgrade: websocket|Connection: Upgrade|"
-                        + EVIL,
+                "Sec-Fetch-Site: cross-site|Sec-Fetch-Mode: websocket|Upgrade: websocket|Connection: Upgrade|" + EVIL,
                 "Sec-Fetch-Site: same-site|Sec-Fetch-Mode: no-cors|Origin: http://localhost:8080",
             })
     void whatABrowserSendsForAForeignPageIsRefusedEverywhere(String headers) throws Exception {
@@ -224,8 +210,7 @@ class ForeignPagesIT {
     void whatTheFlagsNameIsServed() throws Exception {
         assertIsServed(opened, "kv.test", "Accept: */*");
         assertIsServed(opened, "member.test:2379", "Accept: */*");
-        assertIsServed(
-                opened, own(opened), "Sec-Fetch-Site: cross-site\r\nOrigin: http://app.test");
+        assertIsServed(opened, own(opened), "Sec-Fetch-Site: cross-site\r\nOrigin: http://app.test");
         Sent asking = new Sent("OPTIONS", "/v2/keys/a", "", "");
         Answer leave = answer(opened, asking.with("Origin: http://app.test"), own(opened));
         assertThat(leave.status()).isEqualTo(200);
@@ -253,8 +238,7 @@ class ForeignPagesIT {
         return all;
     }
 
-    private static void assertAllAreRefused(
-            MemberProcesses member, List<Sent> requests, String headers, int status)
+    private static void assertAllAreRefused(MemberProcesses member, List<Sent> requests, String headers, int status)
             throws Exception {
         for (Sent sent : requests) {
             assertRefused(member, sent.with(headers), own(member), status);
@@ -263,8 +247,7 @@ class ForeignPagesIT {
     }
 
     /** Neither carried out nor readable for a page, whatever it may read. */
-    private static void assertRefused(MemberProcesses member, Sent sent, String host, int status)
-            throws Exception {
+    private static void assertRefused(MemberProcesses member, Sent sent, String host, int status) throws Exception {
         Answer answer = answer(member, sent, host);
         assertThat(answer.status()).as("%s with %s", sent, host).isEqualTo(status);
         assertThat(answer.headers().keySet())
@@ -288,12 +271,11 @@ class ForeignPagesIT {
         return answer.text();
     }
 
-    private static void assertIsServed(MemberProcesses member, String host, String headers)
-            throws Exception {
+    private static void assertIsServed(MemberProcesses member, String host, String headers) throws Exception {
         Map<String, Integer> others = new TreeMap<>();
         for (String target : READS) {
-            int status =
-                    answer(member, new Sent("GET", target, headers + "\r\n", ""), host).status();
+            int status = answer(member, new Sent("GET", target, headers + "\r\n", ""), host)
+                    .status();
             if (status != 200) {
                 others.put(target, status);
             }
@@ -317,21 +299,18 @@ class ForeignPagesIT {
     private static Answer answer(MemberProcesses member, Sent sent, String host) throws Exception {
         String length =
                 sent.body().isEmpty() ? "" : "Content-Length: " + sent.body().length() + "\r\n";
-        String request =
-                sent.method()
-                        + " "
-                        + sent.target()
-                        + " HTTP/1.1\r\nHost: "
-                        + host
-                        + "\r\n"
-                        + sent.headers()
-                        + length
-                        + "\r\n"
-                        + sent.body();
+        String request = sent.method()
+                + " "
+                + sent.target()
+                + " HTTP/1.1\r\nHost: "
+                + host
+                + "\r\n"
+                + sent.headers()
+                + length
+                + "\r\n"
+                + sent.body();
         URI base = member.clientUrls().getFirst();
-        byte[] received =
-                RawConnection.exchange(
-                        base, List.of(request.getBytes(ISO_8859_1)), Ending.HALF_CLOSED);
+        byte[] received = RawConnection.exchange(base, List.of(request.getBytes(ISO_8859_1)), Ending.HALF_CLOSED);
         StrictAnswers.All all = StrictAnswers.read(received, List.of(sent.method()), false);
         assertThat(all.isBrokenOff()).as("%s is broken off", sent).isFalse();
         assertThat(all.answers()).hasSize(1);

@@ -57,7 +57,9 @@ class FuzzIT {
 
     private static final int HALF_SENT = 2_000;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private MemberProcesses member;
     private V2Client client;
     private URI base;
@@ -107,11 +109,10 @@ class FuzzIT {
             for (int i = 0; i < HALF_SENT; i++) {
                 Socket socket = new Socket(base.getHost(), base.getPort());
                 halfSent.add(socket);
-                String request =
-                        "PUT /v2/keys/"
-                                + RequestGenerator.FORBIDDEN
-                                + " HTTP/1.1\r\nHost: x\r\n"
-                                + (i % 2 == 0 ? "X-Slow: " : "Content-Length: 1000\r\n\r\nvalue=");
+                String request = "PUT /v2/keys/"
+                        + RequestGenerator.FORBIDDEN
+                        + " HTTP/1.1\r\nHost: x\r\n"
+                        + (i % 2 == 0 ? "X-Slow: " : "Content-Length: 1000\r\n\r\nvalue=");
                 socket.getOutputStream().write(request.getBytes(US_ASCII));
             }
             assertIsWell();
@@ -131,8 +132,7 @@ class FuzzIT {
 
     private static void assertIsBounded(MemberResources before, MemberResources now) {
         assertThat(now.threads()).isLessThanOrEqualTo(before.threads() + MORE_THREADS);
-        assertThat(now.heapKilobytes())
-                .isLessThanOrEqualTo(before.heapKilobytes() + MORE_HEAP_KILOBYTES);
+        assertThat(now.heapKilobytes()).isLessThanOrEqualTo(before.heapKilobytes() + MORE_HEAP_KILOBYTES);
         assertThat(now.residentKilobytes()).isLessThanOrEqualTo(MOST_RESIDENT_KILOBYTES);
     }
 
@@ -146,8 +146,7 @@ class FuzzIT {
     }
 
     private boolean hasNoWatcher() throws Exception {
-        byte[] request =
-                "GET /v2/stats/store HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII);
+        byte[] request = "GET /v2/stats/store HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII);
         byte[] received = RawConnection.exchange(base, List.of(request), Ending.HALF_CLOSED);
         return new String(received, US_ASCII).contains("\"watchers\":0");
     }

@@ -33,12 +33,10 @@ final class FuzzRun {
         long end = next.get() + requests;
         CountDownLatch done = new CountDownLatch(AT_ONCE);
         for (int i = 0; i < AT_ONCE; i++) {
-            Thread.ofPlatform()
-                    .daemon()
-                    .start(() -> {
-                        work(end);
-                        done.countDown();
-                    });
+            Thread.ofPlatform().daemon().start(() -> {
+                work(end);
+                done.countDown();
+            });
         }
         done.await();
         next.set(end);
@@ -50,10 +48,7 @@ final class FuzzRun {
                 number = next.getAndIncrement()) {
             FuzzedRequest request = RequestGenerator.request(seed, number);
             try {
-                check(
-                        number,
-                        request,
-                        RawConnection.exchange(base, request.pieces(), request.ending()));
+                check(number, request, RawConnection.exchange(base, request.pieces(), request.ending()));
             } catch (IOException | RuntimeException e) {
                 found(number, request, "the client failed: " + e);
             }

@@ -62,13 +62,11 @@ class FuzzRunTest {
     }
 
     private void answerAll(String answer) {
-        Thread.ofPlatform()
-                .daemon()
-                .start(() -> {
-                    while (!listening.isClosed()) {
-                        answerOne(answer);
-                    }
-                });
+        Thread.ofPlatform().daemon().start(() -> {
+            while (!listening.isClosed()) {
+                answerOne(answer);
+            }
+        });
     }
 
     private void answerOne(String answer) {

@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
  * @param contained what the answer must contain; empty when it may be anything
  * @param ending how the client leaves
  */
-record FuzzedRequest(
-        String kind, List<byte[]> pieces, List<String> methods, String contained, Ending ending) {
+record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, String contained, Ending ending) {
     /** With it a client of HTTP/2 begins. */
     static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
@@ -60,8 +59,7 @@ record FuzzedRequest(
             switch (c) {
                 case '\r' -> text.append("\\r");
                 case '\n' -> text.append("\\n");
-                default ->
-                        text.append(c >= ' ' && c <= '~' ? "" + c : "\\x%02x".formatted((int) c));
+                default -> text.append(c >= ' ' && c <= '~' ? "" + c : "\\x%02x".formatted((int) c));
             }
         }
         return text.toString();

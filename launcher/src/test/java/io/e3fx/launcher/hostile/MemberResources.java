@@ -28,7 +28,10 @@ record MemberResources(long heapKilobytes, long residentKilobytes, long threads,
             throw new IOException("jcmd says nothing about the heap: " + heap);
         }
         return new MemberResources(
-                used.reset().results().mapToLong(hit -> Long.parseLong(hit.group(1))).sum(),
+                used.reset()
+                        .results()
+                        .mapToLong(hit -> Long.parseLong(hit.group(1)))
+                        .sum(),
                 status(pid, "VmRSS"),
                 status(pid, "Threads"),
                 descriptors(pid));
@@ -42,17 +45,18 @@ record MemberResources(long heapKilobytes, long residentKilobytes, long threads,
 
     private static long status(long pid, String name) throws IOException {
         List<String> lines = Files.readAllLines(Path.of("/proc/" + pid + "/status"));
-        String line =
-                lines.stream().filter(any -> any.startsWith(name + ":")).findFirst().orElseThrow();
+        String line = lines.stream()
+                .filter(any -> any.startsWith(name + ":"))
+                .findFirst()
+                .orElseThrow();
         return Long.parseLong(line.replaceAll("\\D", ""));
     }
 
     private static String jcmd(long pid, String command) throws IOException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process process =
-                new ProcessBuilder(jcmd.toString(), "" + pid, command)
-                        .redirectErrorStream(true)
-                        .start();
+        Process process = new ProcessBuilder(jcmd.toString(), "" + pid, command)
+                .redirectErrorStream(true)
+                .start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -28,15 +28,7 @@ final class Parts {
     String method() {
         return random.nextInt(8) > 0
                 ? oneOf(METHODS)
-                : oneOf(
-                        "OPTIONS",
-                        "PATCH",
-                        "TRACE",
-                        "CONNECT",
-                        "get",
-                        "PUTX",
-                        "M-SEARCH",
-                        "X".repeat(50));
+                : oneOf("OPTIONS", "PATCH", "TRACE", "CONNECT", "get", "PUTX", "M-SEARCH", "X".repeat(50));
     }
 
     /** A target of whatever a method may do no harm to. */
@@ -47,29 +39,23 @@ final class Parts {
             return absolute + path + query();
         }
         boolean reads = method.equals("GET") || method.equals("HEAD");
-        String status =
-                oneOf(
-                        "/version",
-                        "/health",
-                        "/metrics",
-                        "/debug/vars",
-                        "/v2/machines",
-                        "/v2/stats/self",
-                        "/v2/stats/store",
-                        "/v2/stats/leader",
-                        "/",
-                        "/v2",
-                        "*",
-                        "/..",
-                        "/%2e%2e/" + escaped(anyBytes(20)),
-                        "/" + escaped(anyBytes(20)));
+        String status = oneOf(
+                "/version",
+                "/health",
+                "/metrics",
+                "/debug/vars",
+                "/v2/machines",
+                "/v2/stats/self",
+                "/v2/stats/store",
+                "/v2/stats/leader",
+                "/",
+                "/v2",
+                "*",
+                "/..",
+                "/%2e%2e/" + escaped(anyBytes(20)),
+                "/" + escaped(anyBytes(20)));
         String administration =
-                oneOf(
-                        "/v2/members",
-                        "/v2/members/leader",
-                        "/v2/auth/enable",
-                        "/v2/auth/users",
-                        "/v2/auth/roles/root");
+                oneOf("/v2/members", "/v2/members/leader", "/v2/auth/enable", "/v2/auth/users", "/v2/auth/roles/root");
         return (reads && random.nextInt(3) == 0 ? administration : status) + query();
     }
 
@@ -88,20 +74,8 @@ final class Parts {
         }
         return switch (random.nextInt(12)) {
             case 0 -> escaped(anyBytes(12));
-            case 1 ->
-                    oneOf(
-                            "..", ".", "", "...", "%2e%2e", "%2F", "%00", "%5c", "..;x", ";", "#",
-                            "*");
-            case 2 ->
-                    oneOf(
-                            "\u00c3\u00bc",
-                            "%C3%BC",
-                            "%ff",
-                            "%E2%80%A8",
-                            "%3Cscript%3E",
-                            "\"",
-                            "'",
-                            "<");
+            case 1 -> oneOf("..", ".", "", "...", "%2e%2e", "%2F", "%00", "%5c", "..;x", ";", "#", "*");
+            case 2 -> oneOf("\u00c3\u00bc", "%C3%BC", "%ff", "%E2%80%A8", "%3Cscript%3E", "\"", "'", "<");
             case 3 -> "x".repeat(random.nextInt(300));
             default -> oneOf("a", "b", "c", "d", "_h");
         };
@@ -121,40 +95,29 @@ final class Parts {
         if (random.nextInt(10) == 0) {
             return escaped(anyBytes(8)) + oneOf("=", "", "==") + escaped(anyBytes(8));
         }
-        String name =
-                oneOf(
-                        "value",
-                        "prevValue",
-                        "prevIndex",
-                        "prevExist",
-                        "dir",
-                        "recursive",
-                        "sorted",
-                        "quorum",
-                        "noValueOnSuccess",
-                        "refresh",
-                        "wait",
-                        "stream",
-                        "waitIndex",
-                        "ttl",
-                        "Value");
-        String value =
-                switch (name) {
-                    // A key must not vanish by itself: the indexes are counted.
-                    case "ttl" -> oneOf("", "1000000", "-1", "x", "99999999999999999999");
-                    case "prevIndex", "waitIndex" ->
-                            oneOf(
-                                    "",
-                                    "0",
-                                    "1",
-                                    "7",
-                                    "100000000",
-                                    "x",
-                                    "-1",
-                                    "18446744073709551616");
-                    case "value", "prevValue" -> escaped(anyBytes(20));
-                    default -> oneOf("true", "false", "1", "0", "T", "", "yes", "%74rue");
-                };
+        String name = oneOf(
+                "value",
+                "prevValue",
+                "prevIndex",
+                "prevExist",
+                "dir",
+                "recursive",
+                "sorted",
+                "quorum",
+                "noValueOnSuccess",
+                "refresh",
+                "wait",
+                "stream",
+                "waitIndex",
+                "ttl",
+                "Value");
+        String value = switch (name) {
+            // A key must not vanish by itself: the indexes are counted.
+            case "ttl" -> oneOf("", "1000000", "-1", "x", "99999999999999999999");
+            case "prevIndex", "waitIndex" -> oneOf("", "0", "1", "7", "100000000", "x", "-1", "18446744073709551616");
+            case "value", "prevValue" -> escaped(anyBytes(20));
+            default -> oneOf("true", "false", "1", "0", "T", "", "yes", "%74rue");
+        };
         return name + "=" + value;
     }
 

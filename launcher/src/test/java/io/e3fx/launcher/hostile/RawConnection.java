@@ -72,8 +72,7 @@ final class RawConnection {
                 all.write(buffer, 0, count);
             }
         } catch (SocketTimeoutException e) {
-            throw new IOException(
-                    "still open, after " + FuzzedRequest.readable(all.toByteArray()), e);
+            throw new IOException("still open, after " + FuzzedRequest.readable(all.toByteArray()), e);
         } catch (SocketException _) {
             return all.toByteArray(); // the server closed before it had read everything
         }

@@ -21,8 +21,7 @@ final class RequestGenerator {
     private static final String CRLF = "\r\n";
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded\r\n";
     private static final String FORBIDDEN_PUT = "PUT /v2/keys/" + FORBIDDEN + "/";
-    private static final String SMUGGLED =
-            FORBIDDEN_PUT + "smuggled?value=1 HTTP/1.1\r\nHost: x\r\n\r\n";
+    private static final String SMUGGLED = FORBIDDEN_PUT + "smuggled?value=1 HTTP/1.1\r\nHost: x\r\n\r\n";
 
     private final SplittableRandom random;
     private final Parts parts;
@@ -46,8 +45,7 @@ final class RequestGenerator {
     private static FuzzedRequest plain(long number) {
         String request = "GET /v2/keys/none-" + number + " HTTP/1.1\r\nHost: x\r\n\r\n";
         String cause = "\"cause\":\"/none-" + number + "\"";
-        return new FuzzedRequest(
-                "plain", List.of(bytes(request)), List.of("GET"), cause, Ending.HALF_CLOSED);
+        return new FuzzedRequest("plain", List.of(bytes(request)), List.of("GET"), cause, Ending.HALF_CLOSED);
     }
 
     // ---- what is HTTP
@@ -61,8 +59,7 @@ final class RequestGenerator {
             methods.add(method);
             all.append(request(method, i == count - 1));
         }
-        return new FuzzedRequest(
-                "well-formed", pieces(all.toString()), methods, "", Ending.HALF_CLOSED);
+        return new FuzzedRequest("well-formed", pieces(all.toString()), methods, "", Ending.HALF_CLOSED);
     }
 
     /** Only the last request on a connection may end it: what is sent behind it would break its answer. */
@@ -103,9 +100,7 @@ final class RequestGenerator {
         StringBuilder chunks = new StringBuilder();
         int at = 0;
         while (at < body.length()) {
-            int size =
-                    Math.min(
-                            body.length() - at, 1 + random.nextInt(Math.max(1, body.length() / 3)));
+            int size = Math.min(body.length() - at, 1 + random.nextInt(Math.max(1, body.length() / 3)));
             chunks.append(Integer.toHexString(size));
             if (random.nextInt(10) == 0) {
                 chunks.append(";a=b");
@@ -123,49 +118,38 @@ final class RequestGenerator {
         return switch (random.nextInt(12)) {
             case 0 -> brokenOff();
             case 1 ->
-                    raw(
-                            "bad length",
-                            FORBIDDEN_PUT
-                                    + "a HTTP/1.1\r\nHost: x\r\n"
-                                    + FORM
-                                    + badLength()
-                                    + "\r\nvalue=1");
+                raw("bad length", FORBIDDEN_PUT + "a HTTP/1.1\r\nHost: x\r\n" + FORM + badLength() + "\r\nvalue=1");
             case 2 ->
-                    raw(
-                            "bad chunks",
-                            FORBIDDEN_PUT
-                                    + "a HTTP/1.1\r\nHost: x\r\n"
-                                    + FORM
-                                    + "Transfer-Encoding: chunked\r\n\r\n"
-                                    + badChunks());
+                raw(
+                        "bad chunks",
+                        FORBIDDEN_PUT
+                                + "a HTTP/1.1\r\nHost: x\r\n"
+                                + FORM
+                                + "Transfer-Encoding: chunked\r\n\r\n"
+                                + badChunks());
             case 3 ->
-                    raw(
-                            "two framings",
-                            FORBIDDEN_PUT
-                                    + "a HTTP/1.1\r\nHost: x\r\n"
-                                    + FORM
-                                    + twoFramings()
-                                    + "\r\n"
-                                    + "0\r\n\r\n"
-                                    + SMUGGLED);
+                raw(
+                        "two framings",
+                        FORBIDDEN_PUT
+                                + "a HTTP/1.1\r\nHost: x\r\n"
+                                + FORM
+                                + twoFramings()
+                                + "\r\n"
+                                + "0\r\n\r\n"
+                                + SMUGGLED);
             case 4 -> raw("bad head", badHead());
             case 5 -> raw("bad line", badLine() + "\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
-            case 6 ->
-                    raw(
-                            "bad path",
-                            FORBIDDEN_PUT
-                                    + parts.badEscape()
-                                    + "?value=1 HTTP/1.1\r\nHost: x\r\n\r\n");
+            case 6 -> raw("bad path", FORBIDDEN_PUT + parts.badEscape() + "?value=1 HTTP/1.1\r\nHost: x\r\n\r\n");
             case 7 -> raw("bad form", form(parts.anyBytes(40) + "%" + parts.badEscape()));
             case 8 -> raw("bad parameter", form("value=1&" + parts.badParameter()));
             case 9 ->
-                    raw(
-                            "bad type",
-                            "PUT /v2/keys/"
-                                    + FORBIDDEN
-                                    + "/a?value=1 HTTP/1.1\r\nHost: x\r\nContent-Type: "
-                                    + parts.badContentType()
-                                    + "\r\nContent-Length: 0\r\n\r\n");
+                raw(
+                        "bad type",
+                        "PUT /v2/keys/"
+                                + FORBIDDEN
+                                + "/a?value=1 HTTP/1.1\r\nHost: x\r\nContent-Type: "
+                                + parts.badContentType()
+                                + "\r\nContent-Length: 0\r\n\r\n");
             case 10 -> raw("garbage", garbage());
             default -> tooMuch();
         };
@@ -197,23 +181,22 @@ final class RequestGenerator {
     }
 
     private String badLength() {
-        String length =
-                parts.oneOf(
-                        "-1",
-                        "+7",
-                        "0x7",
-                        "7a",
-                        "",
-                        "7, 8",
-                        "99999999999999999999",
-                        "9223372036854775807",
-                        "8",
-                        "1000000000",
-                        "7\r\nContent-Length: 8",
-                        "8\r\nContent-Length: 7",
-                        "7\0",
-                        "\u00b9",
-                        "1e1");
+        String length = parts.oneOf(
+                "-1",
+                "+7",
+                "0x7",
+                "7a",
+                "",
+                "7, 8",
+                "99999999999999999999",
+                "9223372036854775807",
+                "8",
+                "1000000000",
+                "7\r\nContent-Length: 8",
+                "8\r\nContent-Length: 7",
+                "7\0",
+                "\u00b9",
+                "1e1");
         return "Content-Length: " + length + CRLF;
     }
 
@@ -237,44 +220,42 @@ final class RequestGenerator {
     }
 
     private String twoFramings() {
-        String chunked =
-                parts.oneOf(
-                        "Transfer-Encoding: chunked",
-                        "transfer-encoding: Chunked",
-                        "Transfer-Encoding:\tchunked",
-                        "Transfer-Encoding: chunked, identity",
-                        "Transfer-Encoding: identity, chunked",
-                        "Transfer-Encoding: gzip",
-                        "Transfer-Encoding: xchunked",
-                        "Transfer-Encoding : chunked",
-                        " Transfer-Encoding: chunked",
-                        "Transfer-Encoding: chunked\r\nTransfer-Encoding: identity",
-                        "Transfer-Encoding: x\r\nTransfer-Encoding: chunked",
-                        "X: y\r\n Transfer-Encoding: chunked",
-                        "Transfer-Encoding: \u000bchunked",
-                        "Transfer-Encoding: \"chunked\"");
+        String chunked = parts.oneOf(
+                "Transfer-Encoding: chunked",
+                "transfer-encoding: Chunked",
+                "Transfer-Encoding:\tchunked",
+                "Transfer-Encoding: chunked, identity",
+                "Transfer-Encoding: identity, chunked",
+                "Transfer-Encoding: gzip",
+                "Transfer-Encoding: xchunked",
+                "Transfer-Encoding : chunked",
+                " Transfer-Encoding: chunked",
+                "Transfer-Encoding: chunked\r\nTransfer-Encoding: identity",
+                "Transfer-Encoding: x\r\nTransfer-Encoding: chunked",
+                "X: y\r\n Transfer-Encoding: chunked",
+                "Transfer-Encoding: \u000bchunked",
+                "Transfer-Encoding: \"chunked\"");
         int length = 5 + SMUGGLED.length();
         return chunked + CRLF + "Content-Length: " + length + CRLF;
     }
 
     private String badHead() {
-        String bad =
-                parts.oneOf(
-                        "Host: a\r\nHost: b",
-                        "Host: a b",
-                        "Host: \0",
-                        "X-No-Host: 1",
-                        "Host: x\r\nno colon",
-                        "Host: x\r\n: nameless",
-                        "Host: x\r\nA\0: b",
-                        "Host: x\r\nA: \0",
-                        "Host: x\r\nA B: c",
-                        "Host: x\r\n\u00e4: c",
-                        "Host: x\r\nA: b\r\n folded: c\r\n",
-                        "Host: x\r\n" + "A: b\r\n".repeat(20_000) + "Z: 1",
-                        "Host: x\r\nA: " + "b".repeat(70_000),
-                        "Host: x\r\n" + "A".repeat(70_000) + ": b",
-                        "Host: " + "x".repeat(70_000));
+        String bad = parts.oneOf(
+                "Host: a\r\nHost: b",
+                "Host: a b",
+                "Host: \0",
+                "X-No-Host: 1",
+                "Host: x\r\nno colon",
+                "Host: x\r\n: nameless",
+                "Host: x\r\nA\0: b",
+                "Host: x\r\nA: \0",
+                "Host: x\r\nA B: c",
+                "Host: x\r\n\u00e4: c",
+                "Host: x\r\nA: b\r\n folded: c\r\n",
+                "Host: x\r\n" + "A: b\r\n".repeat(20_000) + "Z: 1",
+                "Host: x\r\nA: " + "b".repeat(70_000),
+                "Host: x\r\n" + "A".repeat(70_000) + ": b",
+                "Host: " + "x".repeat(70_000));
         return FORBIDDEN_PUT + "a?value=1 HTTP/1.1\r\n" + bad + "\r\n\r\n";
     }
 
@@ -304,9 +285,7 @@ final class RequestGenerator {
     private String garbage() {
         return switch (random.nextInt(6)) {
             case 0 -> parts.anyBytes(3000);
-            case 1 ->
-                    "\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001\u00fc\u0003\u0003"
-                            + parts.anyBytes(300);
+            case 1 -> "\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001\u00fc\u0003\u0003" + parts.anyBytes(300);
             case 2 -> FuzzedRequest.PREFACE + parts.anyBytes(100);
             case 3 -> "\u0005\u0001\u0000";
             case 4 -> "\r\n".repeat(random.nextInt(2000));
@@ -329,15 +308,14 @@ final class RequestGenerator {
         if (random.nextInt(2) == 0) {
             return of("too much", List.of(bytes(form(value))), Ending.HALF_CLOSED);
         }
-        String chunked =
-                FORBIDDEN_PUT
-                        + "a HTTP/1.1\r\nHost: x\r\n"
-                        + FORM
-                        + "Transfer-Encoding: chunked\r\n\r\n"
-                        + Integer.toHexString(value.length())
-                        + CRLF
-                        + value
-                        + "\r\n0\r\n\r\n";
+        String chunked = FORBIDDEN_PUT
+                + "a HTTP/1.1\r\nHost: x\r\n"
+                + FORM
+                + "Transfer-Encoding: chunked\r\n\r\n"
+                + Integer.toHexString(value.length())
+                + CRLF
+                + value
+                + "\r\n0\r\n\r\n";
         return of("too much in chunks", List.of(bytes(chunked)), Ending.HALF_CLOSED);
     }
 

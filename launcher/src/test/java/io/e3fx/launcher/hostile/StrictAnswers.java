@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 
 /** Reads all that a server sent on a connection, and accepts nothing that is not HTTP/1.1 to the letter. Confined to one thread. */
 final class StrictAnswers {
-    private static final Pattern STATUS_LINE =
-            Pattern.compile("HTTP/1\\.[01] ([1-5]\\d\\d) [ -~]*");
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([1-5]\\d\\d) [ -~]*");
     private static final Pattern HEADER =
             Pattern.compile("([!#$%&'*+.^_`|~0-9A-Za-z-]+): ?((?:[!-~](?:[ -~]*[!-~])?)?)");
     private static final Pattern CHUNK = Pattern.compile("[0-9A-Fa-f]{1,8}");
@@ -64,8 +63,7 @@ final class StrictAnswers {
      * @param methods of the requests, in their order
      * @param endsWithConnection whether a body may end with the connection alone: the client speaks HTTP/1.0
      */
-    static All read(byte[] bytes, List<String> methods, boolean endsWithConnection)
-            throws NotHttpException {
+    static All read(byte[] bytes, List<String> methods, boolean endsWithConnection) throws NotHttpException {
         StrictAnswers reader = new StrictAnswers(bytes, endsWithConnection);
         List<Answer> answers = new ArrayList<>();
         while (reader.at < bytes.length) {

@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class TranscriptNamesIT {
-    private static final String MEMBERS =
-            """
+    private static final String MEMBERS = """
             {"members":[{"id":"ade526d28b1f92f7","name":"etcd1","peerURLs":["http://etcd1:2380"],"clientURLs":["http://0.0.0.0:2379"]},{"id":"bd388e7810915853","name":"etcd3","peerURLs":["http://etcd3:2380"],"clientURLs":["http://0.0.0.0:2379"]},{"id":"d282ac2ce600c1ce","name":"etcd2","peerURLs":["http://etcd2:2380"],"clientURLs":["http://0.0.0.0:2379"]}]}
             """;
     private static final String CLUSTER_ID = "8f2a2ec5c0087dcb";
@@ -42,7 +41,8 @@ class TranscriptNamesIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @AfterEach
     void end() throws InterruptedException {
@@ -54,15 +54,9 @@ class TranscriptNamesIT {
     @Test
     void theMembersAreTheTranscriptsToTheByte() throws Exception {
         String network = freeNetwork();
-        Path hosts =
-                Files.writeString(
-                        folder.resolve("hosts"),
-                        network
-                                + "1 etcd1\n"
-                                + network
-                                + "2 etcd2\n"
-                                + network
-                                + "3 etcd3\n127.0.0.1 localhost\n");
+        Path hosts = Files.writeString(
+                folder.resolve("hosts"),
+                network + "1 etcd1\n" + network + "2 etcd2\n" + network + "3 etcd3\n127.0.0.1 localhost\n");
         List<Integer> clientPorts = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             clientPorts.add(start("etcd" + i, network + i, hosts));
@@ -71,10 +65,9 @@ class TranscriptNamesIT {
             ClusterFixture.await(
                     "all members have published at port " + port,
                     ClusterFixture.PATIENCE,
-                    () ->
-                            ask(port, "/v2/members")
-                                    .filter(answer -> answer.body().equals(MEMBERS))
-                                    .isPresent());
+                    () -> ask(port, "/v2/members")
+                            .filter(answer -> answer.body().equals(MEMBERS))
+                            .isPresent());
             HttpResponse<String> answer = ask(port, "/v2/members").orElseThrow();
             assertThat(answer.headers().firstValue("X-Etcd-Cluster-Id")).contains(CLUSTER_ID);
             String leader = ask(port, "/v2/members/leader").orElseThrow().body();
@@ -87,42 +80,40 @@ class TranscriptNamesIT {
         String peer = "http://" + address + ":2380";
         String client = "http://127.0.0.1:" + clientPort;
         NodeRuntime runtime = NodeRuntime.find();
-        List<String> command =
-                List.of(
-                        runtime.javaHome().resolve("bin").resolve("java").toString(),
-                        "-Djdk.net.hosts.file=" + hosts,
-                        "-Xmx256m",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-jar",
-                        runtime.nodeJar().toString(),
-                        "-name",
-                        name,
-                        "-data-dir=" + folder.resolve(name),
-                        "-listen-peer-urls",
-                        peer,
-                        "-initial-advertise-peer-urls",
-                        "http://" + name + ":2380",
-                        "-listen-client-urls",
-                        client,
-                        "-advertise-client-urls",
-                        "http://0.0.0.0:2379",
-                        "-initial-cluster",
-                        "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380",
-                        "-initial-cluster-state",
-                        "new");
-        members.add(
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve(name + ".log").toFile())
-                        .start());
+        List<String> command = List.of(
+                runtime.javaHome().resolve("bin").resolve("java").toString(),
+                "-Djdk.net.hosts.file=" + hosts,
+                "-Xmx256m",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-jar",
+                runtime.nodeJar().toString(),
+                "-name",
+                name,
+                "-data-dir=" + folder.resolve(name),
+                "-listen-peer-urls",
+                peer,
+                "-initial-advertise-peer-urls",
+                "http://" + name + ":2380",
+                "-listen-client-urls",
+                client,
+                "-advertise-client-urls",
+                "http://0.0.0.0:2379",
+                "-initial-cluster",
+                "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380",
+                "-initial-cluster-state",
+                "new");
+        members.add(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(name + ".log").toFile())
+                .start());
         return clientPort;
     }
 
     private Optional<HttpResponse<String>> ask(int port, String path) throws InterruptedException {
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                    .build();
             return Optional.of(http.send(request, BodyHandlers.ofString()));
         } catch (IOException e) {
             return Optional.empty();

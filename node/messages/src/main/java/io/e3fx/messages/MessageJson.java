@@ -50,11 +50,11 @@ public final class MessageJson {
             case ByteString bytes -> json.writeBinary(bytes.toByteArray());
             case EnumValueDescriptor constant -> json.writeString(constant.getName());
             case Boolean flag -> json.writeBoolean(flag);
-            case Integer number when field.getType() == FieldDescriptor.Type.UINT32 ->
-                    json.writeNumber(Integer.toUnsignedLong(number));
+            case Integer number
+            when field.getType() == FieldDescriptor.Type.UINT32 -> json.writeNumber(Integer.toUnsignedLong(number));
             case Integer number -> json.writeNumber(number);
-            case Long number when field.getType() == FieldDescriptor.Type.UINT64 ->
-                    json.writeString(Long.toUnsignedString(number));
+            case Long number
+            when field.getType() == FieldDescriptor.Type.UINT64 -> json.writeString(Long.toUnsignedString(number));
             case Long number -> json.writeString(Long.toString(number));
             default -> json.writeString(value.toString());
         }

@@ -9,33 +9,28 @@ import org.junit.jupiter.api.Test;
 
 /** What etcd 3.4.23 took and answered over gRPC, byte by byte. */
 class RecordedMessagesTest {
-    private static final ResponseHeader HEADER =
-            ResponseHeader.newBuilder()
-                    .setClusterId(0xfe278a128202922eL)
-                    .setMemberId(0x9f3ea46af461af15L)
-                    .setRaftTerm(2)
-                    .build();
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
+            .setClusterId(0xfe278a128202922eL)
+            .setMemberId(0x9f3ea46af461af15L)
+            .setRaftTerm(2)
+            .build();
 
     @Test
     void aTransactionThatComparesPutsAndReads() throws Exception {
         ByteString key = ByteString.copyFromUtf8("a");
         assertIsWrittenAs(
                 TxnRequest.newBuilder()
-                        .addCompare(
-                                Compare.newBuilder()
-                                        .setTarget(Compare.CompareTarget.MOD)
+                        .addCompare(Compare.newBuilder()
+                                .setTarget(Compare.CompareTarget.MOD)
+                                .setKey(key)
+                                .setModRevision(3))
+                        .addSuccess(RequestOp.newBuilder()
+                                .setRequestPut(PutRequest.newBuilder()
                                         .setKey(key)
-                                        .setModRevision(3))
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestPut(
-                                                PutRequest.newBuilder()
-                                                        .setKey(key)
-                                                        .setValue(ByteString.copyFromUtf8("3"))
-                                                        .setPrevKv(true)))
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                                        .setValue(ByteString.copyFromUtf8("3"))
+                                        .setPrevKv(true)))
+                        .addSuccess(RequestOp.newBuilder()
+                                .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                         .build(),
                 "0a0710021a01613003120a12080a0161120133200112050a030a0161");
         KeyValue before = keyValue(3, 2, "2");
@@ -43,19 +38,15 @@ class RecordedMessagesTest {
                 TxnResponse.newBuilder()
                         .setHeader(HEADER.toBuilder().setRevision(4))
                         .setSucceeded(true)
-                        .addResponses(
-                                ResponseOp.newBuilder()
-                                        .setResponsePut(
-                                                PutResponse.newBuilder()
-                                                        .setHeader(revision(4))
-                                                        .setPrevKv(before)))
-                        .addResponses(
-                                ResponseOp.newBuilder()
-                                        .setResponseRange(
-                                                RangeResponse.newBuilder()
-                                                        .setHeader(revision(4))
-                                                        .addKvs(keyValue(4, 3, "3"))
-                                                        .setCount(1)))
+                        .addResponses(ResponseOp.newBuilder()
+                                .setResponsePut(PutResponse.newBuilder()
+                                        .setHeader(revision(4))
+                                        .setPrevKv(before)))
+                        .addResponses(ResponseOp.newBuilder()
+                                .setResponseRange(RangeResponse.newBuilder()
+                                        .setHeader(revision(4))
+                                        .addKvs(keyValue(4, 3, "3"))
+                                        .setCount(1)))
                         .build(),
                 "0a1a08aea48a90a8c2e293fe011095de86a3af8da99f9f011804200210011a1412120a02180412"
                         + "0c0a01611002180320022a01321a160a140a021804120c0a01611002180420032a01332001");
@@ -66,12 +57,11 @@ class RecordedMessagesTest {
         assertIsWrittenAs(
                 MemberListResponse.newBuilder()
                         .setHeader(HEADER)
-                        .addMembers(
-                                Member.newBuilder()
-                                        .setID(HEADER.getMemberId())
-                                        .setName("default")
-                                        .addPeerURLs("http://127.0.0.1:33792")
-                                        .addClientURLs("http://127.0.0.1:33791"))
+                        .addMembers(Member.newBuilder()
+                                .setID(HEADER.getMemberId())
+                                .setName("default")
+                                .addPeerURLs("http://127.0.0.1:33792")
+                                .addClientURLs("http://127.0.0.1:33791"))
                         .build(),
                 "0a1808aea48a90a8c2e293fe011095de86a3af8da99f9f01200212440895de86a3af8da99f9f0112"
                         + "0764656661756c741a16687474703a2f2f3132372e302e302e313a33333739322216687474703a2f2f"

@@ -59,8 +59,7 @@ public record ClusterMember(
      * @throws IllegalArgumentException when there is no peer URL
      */
     public static ClusterMember unstarted(MemberId id, String name, List<MemberUrl> peerUrls) {
-        return new ClusterMember(
-                id, name, peerUrls, List.of(), Optional.empty(), 0, Standing.VOTER);
+        return new ClusterMember(id, name, peerUrls, List.of(), Optional.empty(), 0, Standing.VOTER);
     }
 
     /** {@return whether it is known to have started: it has a name, as in etcd} */
@@ -79,8 +78,7 @@ public record ClusterMember(
     }
 
     ClusterMember withAttributes(String newName, List<MemberUrl> newClientUrls) {
-        return new ClusterMember(
-                id, newName, peerUrls, newClientUrls, data, capacityBytes, standing);
+        return new ClusterMember(id, newName, peerUrls, newClientUrls, data, capacityBytes, standing);
     }
 
     ClusterMember withPeerUrls(List<MemberUrl> newPeerUrls) {
@@ -88,8 +86,7 @@ public record ClusterMember(
     }
 
     ClusterMember withData(DataId newData) {
-        return new ClusterMember(
-                id, name, peerUrls, clientUrls, Optional.of(newData), capacityBytes, standing);
+        return new ClusterMember(id, name, peerUrls, clientUrls, Optional.of(newData), capacityBytes, standing);
     }
 
     ClusterMember withCapacity(long newCapacityBytes) {

@@ -13,7 +13,8 @@ final class Identifiers {
     /** The first eight bytes of the SHA-1 of {@code content}, big-endian. */
     static long firstBytesOfSha1(byte[] content) {
         try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(content)).getLong();
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(content))
+                    .getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java runtime has no SHA-1", e);
         }

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final Pattern WITH_SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*):(.*)");
     private static final Pattern LOCATION = Pattern.compile("//([^/?#]*)([^?#]*)(.*)");
-    private static final Pattern ADDRESS =
-            Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]*):([0-9]{1,5})");
+    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]*):([0-9]{1,5})");
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
     private static final int MAX_PORT = 65535;
 
@@ -28,10 +27,9 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
      */
     public MemberUrl {
         text = text.strip();
-        problem(text)
-                .ifPresent(problem -> {
-                    throw new IllegalArgumentException(problem);
-                });
+        problem(text).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        });
         int colon = text.indexOf(':');
         text = text.substring(0, colon).toLowerCase(Locale.ROOT) + text.substring(colon);
     }
@@ -49,7 +47,9 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
             return Optional.of("URL scheme must be http, https, unix, or unixs: " + text);
         }
         Matcher location = LOCATION.matcher(url.group(2));
-        if (!location.matches() || !isAddress(location.group(1)) || !location.group(3).isEmpty()) {
+        if (!location.matches()
+                || !isAddress(location.group(1))
+                || !location.group(3).isEmpty()) {
             return Optional.of("URL address does not have the form \"host:port\": " + text);
         }
         if (!location.group(2).isEmpty()) {

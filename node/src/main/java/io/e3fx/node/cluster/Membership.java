@@ -19,8 +19,7 @@ import org.pcollections.TreePMap;
  * @param byId the members, ascending by unsigned ID
  * @param removed the IDs of members that were removed; such an ID never comes back
  */
-public record Membership(
-        ClusterId clusterId, PSortedMap<MemberId, ClusterMember> byId, PSet<MemberId> removed) {
+public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember> byId, PSet<MemberId> removed) {
 
     /**
      * Checks that each member stands under its own ID and that none is both present and removed.
@@ -30,12 +29,10 @@ public record Membership(
     public Membership {
         byId.forEach((id, member) -> {
             if (!id.equals(member.id())) {
-                throw new IllegalArgumentException(
-                        "member " + member.id() + " stands under the ID " + id);
+                throw new IllegalArgumentException("member " + member.id() + " stands under the ID " + id);
             }
             if (removed.contains(id)) {
-                throw new IllegalArgumentException(
-                        "member " + id + " is removed and can't be present");
+                throw new IllegalArgumentException("member " + id + " is removed and can't be present");
             }
         });
     }
@@ -48,26 +45,22 @@ public record Membership(
      * @return the founding members, with their names and without client URLs
      * @throws IllegalArgumentException when there is no member, a member has no URL, or two members have the same URL
      */
-    public static Membership founding(
-            Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
+    public static Membership founding(Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
         if (peerUrlsByName.isEmpty()) {
             throw new IllegalArgumentException("a cluster needs at least one member");
         }
         long urls = peerUrlsByName.values().stream().mapToLong(Collection::size).sum();
-        long different =
-                peerUrlsByName.values().stream().flatMap(Collection::stream).distinct().count();
+        long different = peerUrlsByName.values().stream()
+                .flatMap(Collection::stream)
+                .distinct()
+                .count();
         if (urls != different) {
-            throw new IllegalArgumentException(
-                    "two members can't have the same peer URL: " + peerUrlsByName);
+            throw new IllegalArgumentException("two members can't have the same peer URL: " + peerUrlsByName);
         }
         PSortedMap<MemberId, ClusterMember> members = TreePMap.empty();
         for (var founder : peerUrlsByName.entrySet()) {
             var id = MemberId.founding(founder.getValue(), token);
-            members =
-                    members.plus(
-                            id,
-                            ClusterMember.unstarted(
-                                    id, founder.getKey(), List.copyOf(founder.getValue())));
+            members = members.plus(id, ClusterMember.unstarted(id, founder.getKey(), List.copyOf(founder.getValue())));
         }
         return new Membership(ClusterId.founding(members.keySet()), members, HashTreePSet.empty());
     }
@@ -100,7 +93,9 @@ public record Membership(
      * @return the member, or empty when there is none
      */
     public Optional<ClusterMember> memberNamed(String name) {
-        return byId.values().stream().filter(member -> member.name().equals(name)).findFirst();
+        return byId.values().stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst();
     }
 
     /**
@@ -149,10 +144,9 @@ public record Membership(
     public Change promote(MemberId id) {
         return ofPresent(
                 id,
-                member ->
-                        member.isLearner()
-                                ? standing(id, ClusterMember.Standing.VOTER)
-                                : new Change.Refused(Problem.NO_LEARNER_IN_SYNC));
+                member -> member.isLearner()
+                        ? standing(id, ClusterMember.Standing.VOTER)
+                        : new Change.Refused(Problem.NO_LEARNER_IN_SYNC));
     }
 
     private Change standing(MemberId id, ClusterMember.Standing standing) {
@@ -168,12 +162,9 @@ public record Membership(
     public Change remove(MemberId id) {
         return ofPresent(
                 id,
-                member ->
-                        voters().equals(List.of(member))
-                                ? new Change.Refused(Problem.LAST_MEMBER)
-                                : new Change.Done(
-                                        new Membership(
-                                                clusterId, byId.minus(id), removed.plus(id))));
+                member -> voters().equals(List.of(member))
+                        ? new Change.Refused(Problem.LAST_MEMBER)
+                        : new Change.Done(new Membership(clusterId, byId.minus(id), removed.plus(id))));
     }
 
     /**
@@ -186,10 +177,9 @@ public record Membership(
     public Change move(MemberId id, List<MemberUrl> peerUrls) {
         return ofPresent(
                 id,
-                member ->
-                        isTaken(peerUrls, id)
-                                ? new Change.Refused(Problem.PEER_URL_EXISTS)
-                                : with(member.withPeerUrls(peerUrls)));
+                member -> isTaken(peerUrls, id)
+                        ? new Change.Refused(Problem.PEER_URL_EXISTS)
+                        : with(member.withPeerUrls(peerUrls)));
     }
 
     /**
@@ -202,17 +192,14 @@ public record Membership(
      * @param capacityBytes how many bytes of keys its memory has room for
      * @return the new value, or why not
      */
-    public Change publish(
-            MemberId id, String name, List<MemberUrl> clientUrls, DataId data, long capacityBytes) {
+    public Change publish(MemberId id, String name, List<MemberUrl> clientUrls, DataId data, long capacityBytes) {
         return ofPresent(
                 id,
-                member ->
-                        hasOtherData(member, data)
-                                ? new Change.Refused(Problem.OTHER_DATA)
-                                : with(
-                                        member.withAttributes(name, clientUrls)
-                                                .withData(data)
-                                                .withCapacity(capacityBytes)));
+                member -> hasOtherData(member, data)
+                        ? new Change.Refused(Problem.OTHER_DATA)
+                        : with(member.withAttributes(name, clientUrls)
+                                .withData(data)
+                                .withCapacity(capacityBytes)));
     }
 
     /**
@@ -225,10 +212,9 @@ public record Membership(
     public Change admit(MemberId id, DataId data) {
         return ofPresent(
                 id,
-                member ->
-                        hasOtherData(member, data)
-                                ? new Change.Refused(Problem.OTHER_DATA)
-                                : with(member.withData(data)));
+                member -> hasOtherData(member, data)
+                        ? new Change.Refused(Problem.OTHER_DATA)
+                        : with(member.withData(data)));
     }
 
     private Change ofPresent(MemberId id, Function<ClusterMember, Change> change) {

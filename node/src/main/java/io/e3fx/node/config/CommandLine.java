@@ -48,14 +48,10 @@ final class CommandLine {
             accept(Flags.HELP, "true");
             return;
         }
-        Flag<?> flag =
-                Flags.named(name)
-                        .orElseThrow(() ->
-                                ConfigException.unparsable(
-                                        "flag provided but not defined: -"
-                                                + name
-                                                + SimilarFlag.hint(
-                                                        name, Flags.NAMES, near -> "-" + near)));
+        Flag<?> flag = Flags.named(name)
+                .orElseThrow(() -> ConfigException.unparsable("flag provided but not defined: -"
+                        + name
+                        + SimilarFlag.hint(name, Flags.NAMES, near -> "-" + near)));
         accept(flag, equals < 0 ? followingValue(flag) : written.substring(equals + 1));
     }
 
@@ -73,12 +69,10 @@ final class CommandLine {
         try {
             settings = settings.plus(flag, text);
         } catch (InvalidValueException e) {
-            String form =
-                    flag.type().form() == Form.SWITCH
-                            ? "invalid boolean value %s for -%s: %s"
-                            : "invalid value %s for flag -%s: %s";
-            throw ConfigException.unparsable(
-                    form.formatted(FlagTexts.quote(text), flag.name(), e.getMessage()));
+            String form = flag.type().form() == Form.SWITCH
+                    ? "invalid boolean value %s for -%s: %s"
+                    : "invalid value %s for flag -%s: %s";
+            throw ConfigException.unparsable(form.formatted(FlagTexts.quote(text), flag.name(), e.getMessage()));
         }
     }
 

@@ -30,51 +30,43 @@ final class ConfigAssembly {
         String name = settings.value(Flags.NAME);
         Urls urls = urls(settings);
         Cluster cluster = cluster(settings, name, urls);
-        if (settings.isGiven(Flags.LISTEN_CLIENT_URLS)
-                && !settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
+        if (settings.isGiven(Flags.LISTEN_CLIENT_URLS) && !settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             throw ConfigException.invalid(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly.");
         }
-        var access =
-                new Access(
-                        settings.value(Flags.CORS),
-                        settings.value(Flags.HOST_WHITELIST),
-                        TlsAssembly.client(settings, urls.listenClient()),
-                        TlsAssembly.peer(settings, urls.listenPeer()),
-                        settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
-                        V3Flags.api(settings));
-        return new NodeConfig(
-                name, urls, storage(settings, name), cluster, access, operation(settings));
+        var access = new Access(
+                settings.value(Flags.CORS),
+                settings.value(Flags.HOST_WHITELIST),
+                TlsAssembly.client(settings, urls.listenClient()),
+                TlsAssembly.peer(settings, urls.listenPeer()),
+                settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
+                V3Flags.api(settings));
+        return new NodeConfig(name, urls, storage(settings, name), cluster, access, operation(settings));
     }
 
     private static Operation operation(FlagValues settings) throws ConfigException {
         return new Operation(
                 standardInput(settings),
-                settings.value(Flags.FAULT_INJECTION)
-                        ? NodeConfig.FaultOrders.TAKEN
-                        : NodeConfig.FaultOrders.REFUSED,
+                settings.value(Flags.FAULT_INJECTION) ? NodeConfig.FaultOrders.TAKEN : NodeConfig.FaultOrders.REFUSED,
                 LogAssembly.logging(settings));
     }
 
     private static StandardInput standardInput(FlagValues settings) {
         Path stayFile = settings.value(Flags.STAY_FILE);
         return settings.value(Flags.EXIT_ON_STDIN_CLOSE)
-                ? new StandardInput.EndsNode(
-                        isEmpty(stayFile) ? Optional.empty() : Optional.of(stayFile))
+                ? new StandardInput.EndsNode(isEmpty(stayFile) ? Optional.empty() : Optional.of(stayFile))
                 : new StandardInput.Ignored();
     }
 
     private static Urls urls(FlagValues settings) throws ConfigException {
-        var urls =
-                new Urls(
-                        urlsToListenOn(withoutSockets(settings, Flags.LISTEN_PEER_URLS)),
-                        urlsToListenOn(withoutSockets(settings, Flags.LISTEN_CLIENT_URLS)),
-                        urlsToAdvertise(settings, Flags.INITIAL_ADVERTISE_PEER_URLS),
-                        urlsToAdvertise(settings, Flags.ADVERTISE_CLIENT_URLS));
+        var urls = new Urls(
+                urlsToListenOn(withoutSockets(settings, Flags.LISTEN_PEER_URLS)),
+                urlsToListenOn(withoutSockets(settings, Flags.LISTEN_CLIENT_URLS)),
+                urlsToAdvertise(settings, Flags.INITIAL_ADVERTISE_PEER_URLS),
+                urlsToAdvertise(settings, Flags.ADVERTISE_CLIENT_URLS));
         if (urls.listenPeer().stream().map(NodeUrl::scheme).distinct().count() > 1) {
-            throw ConfigException.invalid(
-                    "--listen-peer-urls=%s must be all http or all https."
-                            .formatted(FlagTexts.list(urls.listenPeer())));
+            throw ConfigException.invalid("--listen-peer-urls=%s must be all http or all https."
+                    .formatted(FlagTexts.list(urls.listenPeer())));
         }
         return urls;
     }
@@ -88,30 +80,26 @@ final class ConfigAssembly {
         return urls;
     }
 
-    private static List<NodeUrl> urlsToAdvertise(FlagValues settings, Flag<List<NodeUrl>> flag)
-            throws ConfigException {
+    private static List<NodeUrl> urlsToAdvertise(FlagValues settings, Flag<List<NodeUrl>> flag) throws ConfigException {
         List<NodeUrl> urls = withoutSockets(settings, flag);
         for (NodeUrl url : urls) {
             if (url.host().isEmpty()) {
-                throw ConfigException.invalid(
-                        "--%s \"%s\" must be \"host:port\" (unexpected empty host (%s))."
-                                .formatted(flag.name(), FlagTexts.list(urls), url));
+                throw ConfigException.invalid("--%s \"%s\" must be \"host:port\" (unexpected empty host (%s))."
+                        .formatted(flag.name(), FlagTexts.list(urls), url));
             }
         }
         return urls;
     }
 
-    private static List<NodeUrl> withoutSockets(FlagValues settings, Flag<List<NodeUrl>> flag)
-            throws ConfigException {
+    private static List<NodeUrl> withoutSockets(FlagValues settings, Flag<List<NodeUrl>> flag) throws ConfigException {
         List<NodeUrl> urls = settings.urls(flag);
         for (NodeUrl url : urls) {
             if (url.scheme() == Scheme.UNIX || url.scheme() == Scheme.UNIXS) {
-                throw ConfigException.invalid(
-                        "--"
-                                + flag.name()
-                                + " has "
-                                + url
-                                + ", but local sockets are not supported, use an http or https URL.");
+                throw ConfigException.invalid("--"
+                        + flag.name()
+                        + " has "
+                        + url
+                        + ", but local sockets are not supported, use an http or https URL.");
             }
         }
         return urls;
@@ -146,9 +134,7 @@ final class ConfigAssembly {
     }
 
     private static int keptSnapshots(long maxSnapshots) {
-        return maxSnapshots == 0
-                ? Integer.MAX_VALUE
-                : (int) Math.min(maxSnapshots, Integer.MAX_VALUE);
+        return maxSnapshots == 0 ? Integer.MAX_VALUE : (int) Math.min(maxSnapshots, Integer.MAX_VALUE);
     }
 
     private static Path defaultDataDir(String name) throws ConfigException {
@@ -156,9 +142,7 @@ final class ConfigAssembly {
             return Path.of(name + ".etcd");
         } catch (InvalidPathException e) {
             throw ConfigException.invalid(
-                    "--data-dir is required: no directory can be called "
-                            + FlagTexts.quote(name)
-                            + ".");
+                    "--data-dir is required: no directory can be called " + FlagTexts.quote(name) + ".");
         }
     }
 
@@ -166,31 +150,27 @@ final class ConfigAssembly {
         return path.toString().isEmpty();
     }
 
-    private static Cluster cluster(FlagValues settings, String name, Urls urls)
-            throws ConfigException {
+    private static Cluster cluster(FlagValues settings, String name, Urls urls) throws ConfigException {
         long heartbeatMillis = settings.value(Flags.HEARTBEAT_INTERVAL);
         long electionMillis = settings.value(Flags.ELECTION_TIMEOUT);
         checkTimes(heartbeatMillis, electionMillis);
-        String members =
-                settings.isGiven(Flags.INITIAL_CLUSTER)
-                        ? settings.value(Flags.INITIAL_CLUSTER)
-                        : urls.advertisePeer().stream()
-                                .map(url -> name + "=" + url)
-                                .collect(Collectors.joining(","));
+        String members = settings.isGiven(Flags.INITIAL_CLUSTER)
+                ? settings.value(Flags.INITIAL_CLUSTER)
+                : urls.advertisePeer().stream().map(url -> name + "=" + url).collect(Collectors.joining(","));
         return new Cluster(
                 new InitialCluster(
-                        members, name, urls.advertisePeer(), urls.listenPeer().getFirst().scheme()),
+                        members,
+                        name,
+                        urls.advertisePeer(),
+                        urls.listenPeer().getFirst().scheme()),
                 settings.value(Flags.INITIAL_CLUSTER_TOKEN),
                 settings.value(Flags.INITIAL_CLUSTER_STATE),
-                settings.value(Flags.STRICT_RECONFIG_CHECK)
-                        ? Reconfiguration.STRICT
-                        : Reconfiguration.ANY,
+                settings.value(Flags.STRICT_RECONFIG_CHECK) ? Reconfiguration.STRICT : Reconfiguration.ANY,
                 Duration.ofMillis(heartbeatMillis),
                 Duration.ofMillis(electionMillis));
     }
 
-    private static void checkTimes(long heartbeatMillis, long electionMillis)
-            throws ConfigException {
+    private static void checkTimes(long heartbeatMillis, long electionMillis) throws ConfigException {
         if (heartbeatMillis == 0) {
             throw ConfigException.invalid("--heartbeat-interval must be >0 (set to 0ms).");
         }
@@ -203,9 +183,8 @@ final class ConfigAssembly {
                             .formatted(electionMillis, heartbeatMillis));
         }
         if (electionMillis > MAX_ELECTION_MILLIS) {
-            throw ConfigException.invalid(
-                    "--election-timeout[%dms] is too long, and should be set less than %dms."
-                            .formatted(electionMillis, MAX_ELECTION_MILLIS));
+            throw ConfigException.invalid("--election-timeout[%dms] is too long, and should be set less than %dms."
+                    .formatted(electionMillis, MAX_ELECTION_MILLIS));
         }
     }
 }

@@ -24,31 +24,29 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 final class ConfigFile {
     /** The keys that both sections have, for flags that are no keys beside them. */
-    private static final List<String> SECTION_KEYS =
-            List.of(
-                    "cert-file",
-                    "key-file",
-                    "client-cert-auth",
-                    "trusted-ca-file",
-                    "auto-tls",
-                    "ca-file",
-                    "client-cert-file",
-                    "client-key-file");
+    private static final List<String> SECTION_KEYS = List.of(
+            "cert-file",
+            "key-file",
+            "client-cert-auth",
+            "trusted-ca-file",
+            "auto-tls",
+            "ca-file",
+            "client-cert-file",
+            "client-key-file");
 
-    private static final Map<String, Map<String, Flag<?>>> SECTIONS =
-            Map.of(
-                    "client-transport-security",
-                    section("", Map.of("allowed-hostname", TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)),
-                    "peer-transport-security",
-                    section(
-                            "peer-",
-                            Map.of(
-                                    "allowed-cn",
-                                    TlsFlags.PEER_CERT_ALLOWED_CN,
-                                    "allowed-hostname",
-                                    TlsFlags.PEER_CERT_ALLOWED_HOSTNAME,
-                                    "skip-client-san-verification",
-                                    OtherFlags.PEER_SKIP_ADDRESS)));
+    private static final Map<String, Map<String, Flag<?>>> SECTIONS = Map.of(
+            "client-transport-security",
+            section("", Map.of("allowed-hostname", TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)),
+            "peer-transport-security",
+            section(
+                    "peer-",
+                    Map.of(
+                            "allowed-cn",
+                            TlsFlags.PEER_CERT_ALLOWED_CN,
+                            "allowed-hostname",
+                            TlsFlags.PEER_CERT_ALLOWED_HOSTNAME,
+                            "skip-client-san-verification",
+                            OtherFlags.PEER_SKIP_ADDRESS)));
 
     private static final Map<String, Flag<?>> TOP = top();
 
@@ -85,8 +83,7 @@ final class ConfigFile {
         }
     }
 
-    private void readSection(String name, Map<String, Flag<?>> section, Node value)
-            throws ConfigException {
+    private void readSection(String name, Map<String, Flag<?>> section, Node value) throws ConfigException {
         for (NodeTuple entry : entries(value, name)) {
             String key = text(entry.getKeyNode(), "a key");
             accept(flagIn(section, key, entry.getKeyNode()), key, entry);
@@ -94,8 +91,7 @@ final class ConfigFile {
     }
 
     /** By its short name, or by its own, as the sample of etcd 3.0 has it. */
-    private Flag<?> flagIn(Map<String, Flag<?>> section, String key, Node at)
-            throws ConfigException {
+    private Flag<?> flagIn(Map<String, Flag<?>> section, String key, Node at) throws ConfigException {
         Flag<?> flag = section.get(key);
         if (flag != null) {
             return flag;
@@ -116,10 +112,7 @@ final class ConfigFile {
         for (var section : SECTIONS.entrySet()) {
             for (var inner : section.getValue().entrySet()) {
                 if (inner.getValue().name().equals(key)) {
-                    throw file.wrong(
-                            at,
-                            "%s belongs into %s, as %s"
-                                    .formatted(key, section.getKey(), inner.getKey()));
+                    throw file.wrong(at, "%s belongs into %s, as %s".formatted(key, section.getKey(), inner.getKey()));
                 }
             }
         }
@@ -131,10 +124,7 @@ final class ConfigFile {
 
     private ConfigException unknown(Node at, String key, Set<String> possible) {
         return file.wrong(
-                at,
-                "unknown key "
-                        + FlagTexts.quote(key)
-                        + SimilarFlag.hint(key, possible, UnaryOperator.identity()));
+                at, "unknown key " + FlagTexts.quote(key) + SimilarFlag.hint(key, possible, UnaryOperator.identity()));
     }
 
     private void accept(Flag<?> flag, String key, NodeTuple entry) throws ConfigException {
@@ -150,9 +140,7 @@ final class ConfigFile {
             settings = settings.plus(flag, text);
         } catch (InvalidValueException e) {
             throw file.wrong(
-                    value,
-                    "invalid value %s for %s: %s"
-                            .formatted(FlagTexts.quote(text), key, e.getMessage()));
+                    value, "invalid value %s for %s: %s".formatted(FlagTexts.quote(text), key, e.getMessage()));
         }
     }
 
@@ -169,8 +157,7 @@ final class ConfigFile {
     }
 
     private LoadedSettings finish() throws ConfigException {
-        if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS)
-                || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
+        if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
         // Other than flags and variables, a file of etcd's may leave it out.
@@ -182,9 +169,7 @@ final class ConfigFile {
         }
         return new LoadedSettings(
                 settings,
-                List.of(
-                        "%s has no advertise-client-urls: clients are told %s."
-                                .formatted(file.path(), advertised)));
+                List.of("%s has no advertise-client-urls: clients are told %s.".formatted(file.path(), advertised)));
     }
 
     private List<NodeTuple> entries(Node node, String what) throws ConfigException {
@@ -246,8 +231,7 @@ final class ConfigFile {
             top.remove(key);
             top.remove("peer-" + key);
         }
-        List.of(Flags.CONFIG_FILE, Flags.HELP, Flags.VERSION)
-                .forEach(flag -> top.remove(flag.name()));
+        List.of(Flags.CONFIG_FILE, Flags.HELP, Flags.VERSION).forEach(flag -> top.remove(flag.name()));
         return Map.copyOf(top);
     }
 }

@@ -56,11 +56,10 @@ final class Environment {
         for (String name : variables.keySet()) {
             Flag<?> flag = FLAGS.get(name);
             if (flag != null && commandLine.isGiven(flag)) {
-                throw ConfigException.plain(
-                        "conflicting environment variable \""
-                                + name
-                                + "\" is shadowed by corresponding command-line flag"
-                                + " (either unset environment variable or disable flag)");
+                throw ConfigException.plain("conflicting environment variable \""
+                        + name
+                        + "\" is shadowed by corresponding command-line flag"
+                        + " (either unset environment variable or disable flag)");
             }
         }
         var settings = commandLine;
@@ -102,13 +101,7 @@ final class Environment {
 
     private static ConfigException invalid(String name, String text, InvalidValueException e) {
         return ConfigException.invalid(
-                "invalid value "
-                        + FlagTexts.quote(text)
-                        + " for "
-                        + name
-                        + ": "
-                        + e.getMessage()
-                        + ".");
+                "invalid value " + FlagTexts.quote(text) + " for " + name + ": " + e.getMessage() + ".");
     }
 
     private static Map<String, Flag<?>> flags() {

@@ -15,16 +15,12 @@ final class FlagTexts {
     /** The text with its control characters escaped, so that it can't break a line or reach the terminal as a command. */
     static String onOneLine(String text) {
         return text.codePoints()
-                .mapToObj(c ->
-                        switch (c) {
-                            case '\n' -> "\\n";
-                            case '\r' -> "\\r";
-                            case '\t' -> "\\t";
-                            default ->
-                                    Character.isISOControl(c)
-                                            ? "\\u%04x".formatted(c)
-                                            : Character.toString(c);
-                        })
+                .mapToObj(c -> switch (c) {
+                    case '\n' -> "\\n";
+                    case '\r' -> "\\r";
+                    case '\t' -> "\\t";
+                    default -> Character.isISOControl(c) ? "\\u%04x".formatted(c) : Character.toString(c);
+                })
                 .collect(Collectors.joining());
     }
 

@@ -20,14 +20,13 @@ final class FlagTypes {
     static final FlagType<String> TEXT = text -> text;
 
     /** A path; empty means that none was given. */
-    static final FlagType<Path> PATH =
-            text -> {
-                try {
-                    return Path.of(text);
-                } catch (InvalidPathException e) {
-                    throw new InvalidValueException(e.getReason());
-                }
-            };
+    static final FlagType<Path> PATH = text -> {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            throw new InvalidValueException(e.getReason());
+        }
+    };
 
     /** A whole number from zero on, decimal. */
     static final FlagType<Long> COUNT = text -> number(text, "0|[1-9][0-9]*");
@@ -36,48 +35,34 @@ final class FlagTypes {
     static final FlagType<Long> INTEGER = text -> number(text, "0|-?[1-9][0-9]*");
 
     /** Times like {@code 1h30m} or {@code 100ms}; only checked, because no flag of this type has an effect. */
-    static final FlagType<String> DURATION =
-            written(
-                    Form.DURATION,
-                    text ->
-                            matching(
-                                    text,
-                                    "[+-]?(0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|ms|s|m|h))+)"));
+    static final FlagType<String> DURATION = written(
+            Form.DURATION, text -> matching(text, "[+-]?(0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|ms|s|m|h))+)"));
 
     /** True or false in the ways etcd reads them; the flag alone means true. */
-    static final FlagType<Boolean> SWITCH =
-            written(
-                    Form.SWITCH,
-                    text ->
-                            switch (text) {
-                                case "1", "t", "T", "true", "TRUE", "True" -> true;
-                                case "0", "f", "F", "false", "FALSE", "False" -> false;
-                                default -> throw new InvalidValueException("parse error");
-                            });
+    static final FlagType<Boolean> SWITCH = written(Form.SWITCH, text -> switch (text) {
+        case "1", "t", "T", "true", "TRUE", "True" -> true;
+        case "0", "f", "F", "false", "FALSE", "False" -> false;
+        default -> throw new InvalidValueException("parse error");
+    });
 
     /** URLs separated by commas, sorted, each once; an empty text means that none was given. */
-    static final FlagType<List<NodeUrl>> URLS =
-            written(
-                    Form.LIST,
-                    text -> {
-                        var urls = new TreeSet<NodeUrl>();
-                        for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-                            urls.add(NodeUrl.parse(part));
-                        }
-                        return List.copyOf(urls);
-                    });
+    static final FlagType<List<NodeUrl>> URLS = written(Form.LIST, text -> {
+        var urls = new TreeSet<NodeUrl>();
+        for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            urls.add(NodeUrl.parse(part));
+        }
+        return List.copyOf(urls);
+    });
 
     /** Words separated by commas, each once, in the order given; an empty text means any, {@code *}. */
-    static final FlagType<List<String>> WORDS =
-            written(
-                    Form.LIST,
-                    text ->
-                            text.isEmpty()
-                                    ? List.of("*")
-                                    : Stream.of(text.split(",", -1))
-                                            .map(String::strip)
-                                            .distinct()
-                                            .toList());
+    static final FlagType<List<String>> WORDS = written(
+            Form.LIST,
+            text -> text.isEmpty()
+                    ? List.of("*")
+                    : Stream.of(text.split(",", -1))
+                            .map(String::strip)
+                            .distinct()
+                            .toList());
 
     /** Words separated by commas, as they are. */
     static final FlagType<List<String>> NAMES =
@@ -90,38 +75,29 @@ final class FlagTypes {
      * {@code *}, or origins of web pages separated by commas as a browser sends them: a scheme, a host and perhaps a port.
      * They become lower-case, as a browser writes them.
      */
-    static final FlagType<List<String>> ORIGINS =
-            written(
-                    Form.LIST,
-                    text -> {
-                        var origins = new ArrayList<String>();
-                        for (String word : WORDS.parse(text)) {
-                            origins.add(origin(word.toLowerCase(Locale.ROOT)));
-                        }
-                        return List.copyOf(origins);
-                    });
+    static final FlagType<List<String>> ORIGINS = written(Form.LIST, text -> {
+        var origins = new ArrayList<String>();
+        for (String word : WORDS.parse(text)) {
+            origins.add(origin(word.toLowerCase(Locale.ROOT)));
+        }
+        return List.copyOf(origins);
+    });
 
     /** The log level. */
-    static final FlagType<LogLevel> LOG_LEVEL =
-            text ->
-                    switch (text) {
-                        case "debug" -> LogLevel.DEBUG;
-                        case "info" -> LogLevel.INFO;
-                        case "warn" -> LogLevel.WARN;
-                        case "error", "panic", "fatal" -> LogLevel.ERROR;
-                        default ->
-                                throw new InvalidValueException(
-                                        "unknown level " + FlagTexts.quote(text));
-                    };
+    static final FlagType<LogLevel> LOG_LEVEL = text -> switch (text) {
+        case "debug" -> LogLevel.DEBUG;
+        case "info" -> LogLevel.INFO;
+        case "warn" -> LogLevel.WARN;
+        case "error", "panic", "fatal" -> LogLevel.ERROR;
+        default -> throw new InvalidValueException("unknown level " + FlagTexts.quote(text));
+    };
 
     /** New or existing. */
-    static final FlagType<ClusterState> STATE =
-            text ->
-                    switch (text) {
-                        case "new" -> ClusterState.NEW;
-                        case "existing" -> ClusterState.EXISTING;
-                        default -> throw new InvalidValueException("invalid value");
-                    };
+    static final FlagType<ClusterState> STATE = text -> switch (text) {
+        case "new" -> ClusterState.NEW;
+        case "existing" -> ClusterState.EXISTING;
+        default -> throw new InvalidValueException("invalid value");
+    };
 
     /** One of a few words. */
     static FlagType<String> oneOf(String... words) {
@@ -168,13 +144,10 @@ final class FlagTypes {
 
     private static String origin(String word) throws InvalidValueException {
         boolean isOrigin =
-                word.equals("*")
-                        || Pattern.matches(
-                                "https?://([a-z0-9._~-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?", word);
+                word.equals("*") || Pattern.matches("https?://([a-z0-9._~-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?", word);
         if (!isOrigin) {
             throw new InvalidValueException(
-                    "an origin must be * or have the form http://host or http://host:port: "
-                            + word);
+                    "an origin must be * or have the form http://host or http://host:port: " + word);
         }
         return word;
     }

@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
  * @param advertised its own peer URLs
  * @param scheme how it speaks with other members, so that of all of them
  */
-public record InitialCluster(
-        String text, String localName, List<NodeUrl> advertised, NodeUrl.Scheme scheme) {
+public record InitialCluster(String text, String localName, List<NodeUrl> advertised, NodeUrl.Scheme scheme) {
 
     /** Keeps a copy of the list. */
     public InitialCluster {
@@ -62,9 +61,7 @@ public record InitialCluster(
         var members = parse();
         if (!members.containsKey(localName)) {
             throw ConfigException.founding(
-                    "couldn't find local name "
-                            + FlagTexts.quote(localName)
-                            + " in the initial cluster configuration");
+                    "couldn't find local name " + FlagTexts.quote(localName) + " in the initial cluster configuration");
         }
         return members;
     }
@@ -81,8 +78,7 @@ public record InitialCluster(
             try {
                 members.computeIfAbsent(name, _ -> new ArrayList<>()).add(NodeUrl.parse(url));
             } catch (InvalidValueException e) {
-                throw ConfigException.founding(
-                        "error setting up initial cluster: " + e.getMessage());
+                throw ConfigException.founding("error setting up initial cluster: " + e.getMessage());
             }
         }
         members.replaceAll((_, urls) -> urls.stream().sorted().toList());
@@ -94,8 +90,7 @@ public record InitialCluster(
         for (List<NodeUrl> urls : members.values()) {
             for (NodeUrl url : urls) {
                 if (!seen.add(url)) {
-                    throw ConfigException.founding(
-                            "initial cluster " + list(members) + " has duplicate url");
+                    throw ConfigException.founding("initial cluster " + list(members) + " has duplicate url");
                 }
             }
         }
@@ -117,28 +112,25 @@ public record InitialCluster(
         List<NodeUrl> onlyInCluster =
                 own.stream().filter(url -> !advertised.contains(url)).toList();
         if (!onlyInCluster.isEmpty()) {
-            throw ConfigException.founding(
-                    "--initial-cluster has "
-                            + list(Map.of(localName, onlyInCluster))
-                            + " but missing from --initial-advertise-peer-urls="
-                            + FlagTexts.list(advertised));
+            throw ConfigException.founding("--initial-cluster has "
+                    + list(Map.of(localName, onlyInCluster))
+                    + " but missing from --initial-advertise-peer-urls="
+                    + FlagTexts.list(advertised));
         }
         List<NodeUrl> onlyAdvertised =
                 advertised.stream().filter(url -> !own.contains(url)).toList();
         if (!onlyAdvertised.isEmpty()) {
-            throw ConfigException.founding(
-                    "--initial-advertise-peer-urls has "
-                            + FlagTexts.list(onlyAdvertised)
-                            + " but missing from --initial-cluster="
-                            + list(Map.of(localName, own)));
+            throw ConfigException.founding("--initial-advertise-peer-urls has "
+                    + FlagTexts.list(onlyAdvertised)
+                    + " but missing from --initial-cluster="
+                    + list(Map.of(localName, own)));
         }
     }
 
     private static String list(Map<String, List<NodeUrl>> members) {
         return new TreeMap<>(members)
                 .entrySet().stream()
-                        .flatMap(member ->
-                                member.getValue().stream().map(url -> member.getKey() + "=" + url))
+                        .flatMap(member -> member.getValue().stream().map(url -> member.getKey() + "=" + url))
                         .collect(Collectors.joining(","));
     }
 }

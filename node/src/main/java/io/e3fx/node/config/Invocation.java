@@ -40,8 +40,7 @@ public sealed interface Invocation {
      * @return what is asked for
      * @throws ConfigException when the settings can't be read or don't go together
      */
-    static Invocation of(List<String> words, Map<String, String> environment)
-            throws ConfigException {
+    static Invocation of(List<String> words, Map<String, String> environment) throws ConfigException {
         FlagValues commandLine = CommandLine.read(words);
         if (commandLine.value(Flags.HELP)) {
             return new Help();
@@ -57,13 +56,10 @@ public sealed interface Invocation {
         return new Run(ConfigAssembly.assemble(loaded.settings()), warnings);
     }
 
-    private static LoadedSettings read(FlagValues commandLine, Environment environment)
-            throws ConfigException {
+    private static LoadedSettings read(FlagValues commandLine, Environment environment) throws ConfigException {
         Path onCommandLine = commandLine.value(Flags.CONFIG_FILE);
         Optional<Path> file =
-                onCommandLine.toString().isEmpty()
-                        ? environment.configFile()
-                        : Optional.of(onCommandLine);
+                onCommandLine.toString().isEmpty() ? environment.configFile() : Optional.of(onCommandLine);
         if (file.isEmpty()) {
             return environment.addedTo(commandLine);
         }
@@ -74,12 +70,7 @@ public sealed interface Invocation {
         ignored.removeAll(List.of("--config-file", "ETCD_CONFIG_FILE"));
         var warnings = new ArrayList<>(loaded.warnings());
         if (!ignored.isEmpty()) {
-            warnings.add(
-                    "All settings come from "
-                            + file.get()
-                            + ", ignored are "
-                            + String.join(", ", ignored)
-                            + ".");
+            warnings.add("All settings come from " + file.get() + ", ignored are " + String.join(", ", ignored) + ".");
         }
         return new LoadedSettings(loaded.settings(), warnings);
     }
@@ -90,13 +81,9 @@ public sealed interface Invocation {
             switch (flag.treatment()) {
                 case Used _ -> {}
                 case WithoutEffect treatment ->
-                        warnings.add(
-                                "--" + flag.name() + " has no effect: " + treatment.reason() + ".");
+                    warnings.add("--" + flag.name() + " has no effect: " + treatment.reason() + ".");
                 case OfAnotherVersion _ ->
-                        warnings.add(
-                                "--"
-                                        + flag.name()
-                                        + " has no effect: it belongs to another version of etcd.");
+                    warnings.add("--" + flag.name() + " has no effect: it belongs to another version of etcd.");
                 case Refused treatment -> {
                     if (!settings.isDefault(flag)) {
                         throw ConfigException.invalid(

@@ -16,8 +16,7 @@ final class LogAssembly {
 
     static Logging logging(FlagValues settings) throws ConfigException {
         checkLogger(settings);
-        Flag<List<String>> outputs =
-                settings.isGiven(Flags.LOG_OUTPUTS) ? Flags.LOG_OUTPUTS : Flags.LOG_OUTPUT;
+        Flag<List<String>> outputs = settings.isGiven(Flags.LOG_OUTPUTS) ? Flags.LOG_OUTPUTS : Flags.LOG_OUTPUT;
         return new Logging(
                 settings.value(Flags.DEBUG) ? LogLevel.DEBUG : settings.value(Flags.LOG_LEVEL),
                 outputs(settings.value(outputs)));
@@ -55,9 +54,8 @@ final class LogAssembly {
         } catch (InvalidPathException _) {
             // An impossible path counts as none.
         }
-        throw ConfigException.invalid(
-                "unknown log-output "
-                        + FlagTexts.quote(name)
-                        + " (only supports \"default\", \"stderr\", \"stdout\" and files).");
+        throw ConfigException.invalid("unknown log-output "
+                + FlagTexts.quote(name)
+                + " (only supports \"default\", \"stderr\", \"stdout\" and files).");
     }
 }

@@ -16,13 +16,7 @@ import java.util.Optional;
  * @param access its clients, and how it serves them
  * @param operation how its process behaves
  */
-public record NodeConfig(
-        String name,
-        Urls urls,
-        Storage storage,
-        Cluster cluster,
-        Access access,
-        Operation operation) {
+public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluster, Access access, Operation operation) {
 
     /**
      * URLs, each list sorted, without doubles and with at least one. Those to listen on for peers are all http or all https;
@@ -130,12 +124,7 @@ public record NodeConfig(
      * @param quotaBytes how much room keys and history may take; 0 for all that there is
      * @param retention how much history is kept
      */
-    public record V3Api(
-            Gateway gateway,
-            int maxTxnOps,
-            long maxRequestBytes,
-            long quotaBytes,
-            Retention retention) {}
+    public record V3Api(Gateway gateway, int maxTxnOps, long maxRequestBytes, long quotaBytes, Retention retention) {}
 
     /** Whether the v3 API is served as JSON. */
     public enum Gateway {
@@ -152,8 +141,7 @@ public record NodeConfig(
      * @param faultOrders whether it may be told to make things go wrong
      * @param logging what it logs, and where
      */
-    public record Operation(
-            StandardInput standardInput, FaultOrders faultOrders, Logging logging) {}
+    public record Operation(StandardInput standardInput, FaultOrders faultOrders, Logging logging) {}
 
     /** Whether faults may be injected. */
     public enum FaultOrders {

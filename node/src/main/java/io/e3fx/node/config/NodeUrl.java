@@ -87,8 +87,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
         throw unknownScheme(text);
     }
 
-    private static NodeUrl address(Scheme scheme, String authority, String text)
-            throws InvalidValueException {
+    private static NodeUrl address(Scheme scheme, String authority, String text) throws InvalidValueException {
         Matcher address = ADDRESS.matcher(authority);
         if (!address.matches()) {
             throw notHostAndPort(text);
@@ -105,10 +104,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
         if (!PORT.matcher(port).matches() || Integer.parseInt(port) > MAX_PORT) {
             throw malformed(text, "invalid port " + FlagTexts.quote(":" + port) + " after host");
         }
-        return new NodeUrl(
-                scheme,
-                isLiteral ? host.substring(1, host.length() - 1) : host,
-                Integer.parseInt(port));
+        return new NodeUrl(scheme, isLiteral ? host.substring(1, host.length() - 1) : host, Integer.parseInt(port));
     }
 
     private static InvalidValueException unknownScheme(String text) {
@@ -116,8 +112,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
     }
 
     private static InvalidValueException notHostAndPort(String text) {
-        return new InvalidValueException(
-                "URL address does not have the form \"host:port\": " + text);
+        return new InvalidValueException("URL address does not have the form \"host:port\": " + text);
     }
 
     private static InvalidValueException malformed(String text, String reason) {
@@ -139,10 +134,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NodeUrl url
-                && url.scheme == scheme
-                && url.host.equals(host)
-                && url.port == port;
+        return other instanceof NodeUrl url && url.scheme == scheme && url.host.equals(host) && url.port == port;
     }
 
     @Override

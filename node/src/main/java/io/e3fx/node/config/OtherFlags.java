@@ -13,40 +13,29 @@ import java.util.List;
  */
 final class OtherFlags {
     private static final Treatment AUTO_TLS =
-            new Refused(
-                    "certificates are not made by this node, name some with --cert-file and --key-file");
+            new Refused("certificates are not made by this node, name some with --cert-file and --key-file");
     private static final Treatment PEER_AUTO_TLS =
-            new Refused(
-                    "certificates are not made by this node, name some with --peer-cert-file and --peer-key-file");
+            new Refused("certificates are not made by this node, name some with --peer-cert-file and --peer-key-file");
     private static final Treatment CA_FILE =
             new Refused("it is an old name, the authorities are named with --trusted-ca-file");
     private static final Treatment PEER_CA_FILE =
             new Refused("it is an old name, the authorities are named with --peer-trusted-ca-file");
-    private static final Treatment TLS_VERSIONS =
-            new Refused("this node speaks TLS 1.2 and 1.3 with everybody");
-    private static final Treatment CLIENT_URLS =
-            new Refused("this node serves all clients at --listen-client-urls");
+    private static final Treatment TLS_VERSIONS = new Refused("this node speaks TLS 1.2 and 1.3 with everybody");
+    private static final Treatment CLIENT_URLS = new Refused("this node serves all clients at --listen-client-urls");
     private static final Treatment PEER_ADDRESS =
             new WithoutEffect("the address of a member is not compared with its certificate");
     private static final Treatment DISCOVERY =
-            new Refused(
-                    "discovery is not supported in this version, name the members with --initial-cluster");
-    private static final Treatment PROXY =
-            new Refused("proxy mode is not supported, every member takes every request");
+            new Refused("discovery is not supported in this version, name the members with --initial-cluster");
+    private static final Treatment PROXY = new Refused("proxy mode is not supported, every member takes every request");
     private static final Treatment RECOVERY =
             new Refused("recovery from a lost quorum is not supported in this version");
     private static final Treatment FSYNC = new Refused("this node always forces its log to disk");
-    private static final Treatment V2V3 =
-            new Refused("keys of the v2 API are never kept in the v3 store");
+    private static final Treatment V2V3 = new Refused("keys of the v2 API are never kept in the v3 store");
 
-    private static final Treatment V3 =
-            new WithoutEffect("the v3 API works in its own way in this node");
-    private static final Treatment STORAGE =
-            new WithoutEffect("this node looks after the files of its log itself");
-    private static final Treatment ELECTION =
-            new WithoutEffect("elections work in their own way in this node");
-    private static final Treatment LOGGING =
-            new WithoutEffect("the log has one form, text in lines");
+    private static final Treatment V3 = new WithoutEffect("the v3 API works in its own way in this node");
+    private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
+    private static final Treatment ELECTION = new WithoutEffect("elections work in their own way in this node");
+    private static final Treatment LOGGING = new WithoutEffect("the log has one form, text in lines");
 
     /** The logger; only its name is checked. */
     static final Flag<String> LOGGER = new Flag<>("logger", FlagTypes.TEXT, "capnslog", LOGGING);
@@ -56,85 +45,57 @@ final class OtherFlags {
     private static final Treatment UNUSED_PROXY = new WithoutEffect("this node has no proxy mode");
 
     static final Flag<Boolean> PEER_SKIP_ADDRESS =
-            new Flag<>(
-                    "experimental-peer-skip-client-san-verification",
-                    FlagTypes.SWITCH,
-                    "false",
-                    PEER_ADDRESS);
+            new Flag<>("experimental-peer-skip-client-san-verification", FlagTypes.SWITCH, "false", PEER_ADDRESS);
 
-    static final List<Flag<?>> ALL =
-            List.of(
-                    new Flag<>("auto-tls", FlagTypes.SWITCH, "false", AUTO_TLS),
-                    new Flag<>("peer-auto-tls", FlagTypes.SWITCH, "false", PEER_AUTO_TLS),
-                    PEER_SKIP_ADDRESS,
-                    new Flag<>("ca-file", FlagTypes.PATH, "", CA_FILE),
-                    new Flag<>("peer-ca-file", FlagTypes.PATH, "", PEER_CA_FILE),
-                    new Flag<>(
-                            "tls-min-version",
-                            FlagTypes.oneOf("TLS1.2", "TLS1.3"),
-                            "TLS1.2",
-                            TLS_VERSIONS),
-                    new Flag<>("listen-client-http-urls", FlagTypes.URLS, "", CLIENT_URLS),
-                    new Flag<>("discovery-token", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>("discovery", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>(
-                            "discovery-fallback",
-                            FlagTypes.oneOf("proxy", "exit"),
-                            "proxy",
-                            DISCOVERY),
-                    new Flag<>("discovery-proxy", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>("discovery-srv", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>("discovery-srv-name", FlagTypes.TEXT, "", DISCOVERY),
-                    new Flag<>("proxy", FlagTypes.oneOf("off", "readonly", "on"), "off", PROXY),
-                    new Flag<>("force-new-cluster", FlagTypes.SWITCH, "false", RECOVERY),
-                    new Flag<>("unsafe-no-fsync", FlagTypes.SWITCH, "false", FSYNC),
-                    new Flag<>("experimental-enable-v2v3", FlagTypes.TEXT, "", V2V3),
-                    new Flag<>("max-wals", FlagTypes.COUNT, "5", STORAGE),
-                    new Flag<>("initial-election-tick-advance", FlagTypes.SWITCH, "true", ELECTION),
-                    new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),
-                    new Flag<>("backend-batch-interval", FlagTypes.DURATION, "0", V3),
-                    new Flag<>("backend-batch-limit", FlagTypes.INTEGER, "0", V3),
-                    new Flag<>("max-concurrent-streams", FlagTypes.COUNT, "4294967295", V3),
-                    new Flag<>("grpc-keepalive-min-time", FlagTypes.DURATION, "5s", V3),
-                    new Flag<>("grpc-keepalive-interval", FlagTypes.DURATION, "2h", V3),
-                    new Flag<>("grpc-keepalive-timeout", FlagTypes.DURATION, "20s", V3),
-                    new Flag<>("auth-token", FlagTypes.TEXT, "simple", V3),
-                    new Flag<>("auth-token-ttl", FlagTypes.COUNT, "300", V3),
-                    new Flag<>("bcrypt-cost", FlagTypes.COUNT, "10", V3),
-                    new Flag<>("experimental-initial-corrupt-check", FlagTypes.SWITCH, "false", V3),
-                    new Flag<>("experimental-corrupt-check-time", FlagTypes.DURATION, "0s", V3),
-                    new Flag<>(
-                            "experimental-backend-bbolt-freelist-type",
-                            FlagTypes.TEXT,
-                            "array",
-                            V3),
-                    new Flag<>(
-                            "experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", V3),
-                    new Flag<>(
-                            "experimental-enable-lease-checkpoint-persist",
-                            FlagTypes.SWITCH,
-                            "false",
-                            V3),
-                    new Flag<>(
-                            "experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
-                    new Flag<>(
-                            "experimental-watch-progress-notify-interval",
-                            FlagTypes.DURATION,
-                            "10m",
-                            V3),
-                    new Flag<>(
-                            "experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),
-                    new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", METRICS),
-                    new Flag<>("metrics", FlagTypes.TEXT, "basic", METRICS),
-                    new Flag<>("listen-metrics-urls", FlagTypes.URLS, "", METRICS),
-                    LOGGER,
-                    new Flag<>("log-package-levels", FlagTypes.TEXT, "", LOGGING),
-                    new Flag<>("proxy-failure-wait", FlagTypes.COUNT, "5000", UNUSED_PROXY),
-                    new Flag<>("proxy-refresh-interval", FlagTypes.COUNT, "30000", UNUSED_PROXY),
-                    new Flag<>("proxy-dial-timeout", FlagTypes.COUNT, "1000", UNUSED_PROXY),
-                    new Flag<>("proxy-write-timeout", FlagTypes.COUNT, "5000", UNUSED_PROXY),
-                    new Flag<>("proxy-read-timeout", FlagTypes.COUNT, "0", UNUSED_PROXY));
+    static final List<Flag<?>> ALL = List.of(
+            new Flag<>("auto-tls", FlagTypes.SWITCH, "false", AUTO_TLS),
+            new Flag<>("peer-auto-tls", FlagTypes.SWITCH, "false", PEER_AUTO_TLS),
+            PEER_SKIP_ADDRESS,
+            new Flag<>("ca-file", FlagTypes.PATH, "", CA_FILE),
+            new Flag<>("peer-ca-file", FlagTypes.PATH, "", PEER_CA_FILE),
+            new Flag<>("tls-min-version", FlagTypes.oneOf("TLS1.2", "TLS1.3"), "TLS1.2", TLS_VERSIONS),
+            new Flag<>("listen-client-http-urls", FlagTypes.URLS, "", CLIENT_URLS),
+            new Flag<>("discovery-token", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery-fallback", FlagTypes.oneOf("proxy", "exit"), "proxy", DISCOVERY),
+            new Flag<>("discovery-proxy", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery-srv", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery-srv-name", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("proxy", FlagTypes.oneOf("off", "readonly", "on"), "off", PROXY),
+            new Flag<>("force-new-cluster", FlagTypes.SWITCH, "false", RECOVERY),
+            new Flag<>("unsafe-no-fsync", FlagTypes.SWITCH, "false", FSYNC),
+            new Flag<>("experimental-enable-v2v3", FlagTypes.TEXT, "", V2V3),
+            new Flag<>("max-wals", FlagTypes.COUNT, "5", STORAGE),
+            new Flag<>("initial-election-tick-advance", FlagTypes.SWITCH, "true", ELECTION),
+            new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),
+            new Flag<>("backend-batch-interval", FlagTypes.DURATION, "0", V3),
+            new Flag<>("backend-batch-limit", FlagTypes.INTEGER, "0", V3),
+            new Flag<>("max-concurrent-streams", FlagTypes.COUNT, "4294967295", V3),
+            new Flag<>("grpc-keepalive-min-time", FlagTypes.DURATION, "5s", V3),
+            new Flag<>("grpc-keepalive-interval", FlagTypes.DURATION, "2h", V3),
+            new Flag<>("grpc-keepalive-timeout", FlagTypes.DURATION, "20s", V3),
+            new Flag<>("auth-token", FlagTypes.TEXT, "simple", V3),
+            new Flag<>("auth-token-ttl", FlagTypes.COUNT, "300", V3),
+            new Flag<>("bcrypt-cost", FlagTypes.COUNT, "10", V3),
+            new Flag<>("experimental-initial-corrupt-check", FlagTypes.SWITCH, "false", V3),
+            new Flag<>("experimental-corrupt-check-time", FlagTypes.DURATION, "0s", V3),
+            new Flag<>("experimental-backend-bbolt-freelist-type", FlagTypes.TEXT, "array", V3),
+            new Flag<>("experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", V3),
+            new Flag<>("experimental-enable-lease-checkpoint-persist", FlagTypes.SWITCH, "false", V3),
+            new Flag<>("experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
+            new Flag<>("experimental-watch-progress-notify-interval", FlagTypes.DURATION, "10m", V3),
+            new Flag<>("experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),
+            new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", METRICS),
+            new Flag<>("metrics", FlagTypes.TEXT, "basic", METRICS),
+            new Flag<>("listen-metrics-urls", FlagTypes.URLS, "", METRICS),
+            LOGGER,
+            new Flag<>("log-package-levels", FlagTypes.TEXT, "", LOGGING),
+            new Flag<>("proxy-failure-wait", FlagTypes.COUNT, "5000", UNUSED_PROXY),
+            new Flag<>("proxy-refresh-interval", FlagTypes.COUNT, "30000", UNUSED_PROXY),
+            new Flag<>("proxy-dial-timeout", FlagTypes.COUNT, "1000", UNUSED_PROXY),
+            new Flag<>("proxy-write-timeout", FlagTypes.COUNT, "5000", UNUSED_PROXY),
+            new Flag<>("proxy-read-timeout", FlagTypes.COUNT, "0", UNUSED_PROXY));
 
     private OtherFlags() {}
 }

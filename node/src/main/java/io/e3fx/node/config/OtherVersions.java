@@ -6,8 +6,7 @@ import java.util.stream.Stream;
 
 /** The flags that etcd 3.4 does not have, or takes and does nothing with, so that files and command lines for others carry over. */
 final class OtherVersions {
-    private static final String SWITCHES =
-            """
+    private static final String SWITCHES = """
             cluster-active-size cluster-remove-delay cluster-sync-interval config discovery-insecure-skip-tls-verify
             discovery-insecure-transport enable-distributed-tracing enable-log-rotation experimental-compact-hash-check-enabled
             experimental-enable-distributed-tracing experimental-memory-mlock experimental-stop-grpc-service-on-defrag
@@ -16,8 +15,7 @@ final class OtherVersions {
             retry-interval snapshot socket-reuse-address socket-reuse-port v vv
             """;
 
-    private static final String OTHERS =
-            """
+    private static final String OTHERS = """
             backend-bbolt-freelist-type bootstrap-defrag-threshold-megabytes client-cert-file client-key-file compact-hash-check-time
             compaction-batch-limit compaction-sleep-interval corrupt-check-time discovery-cacert discovery-cert discovery-dial-timeout
             discovery-keepalive-time discovery-keepalive-timeout discovery-key discovery-password discovery-request-timeout
@@ -32,9 +30,9 @@ final class OtherVersions {
             warning-unary-request-duration watch-progress-notify-interval
             """;
 
-    static final List<Flag<?>> FLAGS =
-            Stream.concat(flags(SWITCHES, FlagTypes.ANY_SWITCH), flags(OTHERS, FlagTypes.TEXT))
-                    .toList();
+    static final List<Flag<?>> FLAGS = Stream.concat(
+                    flags(SWITCHES, FlagTypes.ANY_SWITCH), flags(OTHERS, FlagTypes.TEXT))
+            .toList();
 
     private OtherVersions() {}
 

@@ -33,14 +33,12 @@ final class SimilarFlag {
         }
         String written = word.toLowerCase(Locale.ROOT).replace('_', '-');
         int most = Math.min(MOST_CHANGES, (written.length() + 1) / 2);
-        Predicate<String> beginsWithIt =
-                name -> written.length() >= SHORTEST_START && name.startsWith(written);
+        Predicate<String> beginsWithIt = name -> written.length() >= SHORTEST_START && name.startsWith(written);
         return names.stream()
                 .filter(name -> beginsWithIt.test(name) || changes(written, name) <= most)
-                .min(
-                        Comparator.<String, Boolean>comparing(name -> !beginsWithIt.test(name))
-                                .thenComparingInt(name -> changes(written, name))
-                                .thenComparing(Comparator.naturalOrder()));
+                .min(Comparator.<String, Boolean>comparing(name -> !beginsWithIt.test(name))
+                        .thenComparingInt(name -> changes(written, name))
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     /**

@@ -15,8 +15,7 @@ final class TlsAssembly {
     private TlsAssembly() {}
 
     /** The files for clients; empty when no URL to listen on is https. */
-    static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen)
-            throws ConfigException {
+    static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen) throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
@@ -30,22 +29,16 @@ final class TlsAssembly {
                         .formatted(secure.get()));
         List<String> hostnames = settings.value(TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME);
         Certificates certificates = clientCertificates(settings);
-        var clients =
-                new Clients(
-                        certificates,
-                        given(settings.value(TlsFlags.TRUSTED_CA_FILE)),
-                        given(settings.value(TlsFlags.CLIENT_CRL_FILE))
-                                .filter(_ -> certificates != Certificates.NOT_ASKED),
-                        hostnames.isEmpty()
-                                ? new AllowedName.Any()
-                                : new AllowedName.Hostname(hostnames));
-        return Optional.of(
-                new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
+        var clients = new Clients(
+                certificates,
+                given(settings.value(TlsFlags.TRUSTED_CA_FILE)),
+                given(settings.value(TlsFlags.CLIENT_CRL_FILE)).filter(_ -> certificates != Certificates.NOT_ASKED),
+                hostnames.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostnames));
+        return Optional.of(new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
     }
 
     /** The files for other members; empty when the URLs to listen on, which are all of one scheme, are http. */
-    static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen)
-            throws ConfigException {
+    static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen) throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
@@ -57,44 +50,38 @@ final class TlsAssembly {
                 key,
                 "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
                         .formatted(secure.get().text().substring("https://".length())));
-        var clients =
-                new Clients(
-                        peerCertificates(settings),
-                        given(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE)),
-                        given(settings.value(TlsFlags.PEER_CRL_FILE)),
-                        allowedPeer(settings));
-        return Optional.of(
-                new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
+        var clients = new Clients(
+                peerCertificates(settings),
+                given(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE)),
+                given(settings.value(TlsFlags.PEER_CRL_FILE)),
+                allowedPeer(settings));
+        return Optional.of(new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
     }
 
     /** One sentence for each thing that was given for TLS and doesn't count. */
     static List<String> warnings(FlagValues settings) {
         var warnings = new ArrayList<String>();
-        warnings.addAll(
-                ignored(
-                        settings,
-                        settings.urls(Flags.LISTEN_CLIENT_URLS),
-                        new Port(
-                                "client",
-                                "key/cert files",
-                                List.of(TlsFlags.CERT_FILE, TlsFlags.KEY_FILE),
-                                TlsFlags.CLIENT_CERT_AUTH)));
-        warnings.addAll(
-                ignored(
-                        settings,
-                        settings.urls(Flags.LISTEN_PEER_URLS),
-                        new Port(
-                                "peer",
-                                "peer key/cert files",
-                                List.of(TlsFlags.PEER_CERT_FILE, TlsFlags.PEER_KEY_FILE),
-                                TlsFlags.PEER_CLIENT_CERT_AUTH)));
+        warnings.addAll(ignored(
+                settings,
+                settings.urls(Flags.LISTEN_CLIENT_URLS),
+                new Port(
+                        "client",
+                        "key/cert files",
+                        List.of(TlsFlags.CERT_FILE, TlsFlags.KEY_FILE),
+                        TlsFlags.CLIENT_CERT_AUTH)));
+        warnings.addAll(ignored(
+                settings,
+                settings.urls(Flags.LISTEN_PEER_URLS),
+                new Port(
+                        "peer",
+                        "peer key/cert files",
+                        List.of(TlsFlags.PEER_CERT_FILE, TlsFlags.PEER_KEY_FILE),
+                        TlsFlags.PEER_CLIENT_CERT_AUTH)));
         if (clientCertificates(settings) == Certificates.NOT_ASKED) {
-            for (Flag<?> flag :
-                    List.of(TlsFlags.CLIENT_CRL_FILE, TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)) {
+            for (Flag<?> flag : List.of(TlsFlags.CLIENT_CRL_FILE, TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)) {
                 if (!settings.isDefault(flag)) {
-                    warnings.add(
-                            "--%s doesn't count: without --client-cert-auth no client is asked for a certificate."
-                                    .formatted(flag.name()));
+                    warnings.add("--%s doesn't count: without --client-cert-auth no client is asked for a certificate."
+                            .formatted(flag.name()));
                 }
             }
         }
@@ -102,8 +89,7 @@ final class TlsAssembly {
     }
 
     /** The settings of one port that doesn't speak TLS. */
-    private record Port(
-            String kind, String filesText, List<Flag<Path>> files, Flag<Boolean> certAuth) {}
+    private record Port(String kind, String filesText, List<Flag<Path>> files, Flag<Boolean> certAuth) {}
 
     private static List<String> ignored(FlagValues settings, List<NodeUrl> listen, Port port) {
         var warnings = new ArrayList<String>();
@@ -112,9 +98,8 @@ final class TlsAssembly {
                 continue;
             }
             if (port.files().stream().anyMatch(file -> isGiven(settings.value(file)))) {
-                warnings.add(
-                        "The scheme of %s url %s is HTTP while %s are presented. Ignored %s."
-                                .formatted(port.kind(), url, port.filesText(), port.filesText()));
+                warnings.add("The scheme of %s url %s is HTTP while %s are presented. Ignored %s."
+                        .formatted(port.kind(), url, port.filesText(), port.filesText()));
             }
             if (settings.value(port.certAuth())) {
                 warnings.add(
@@ -129,12 +114,10 @@ final class TlsAssembly {
         return urls.stream().filter(url -> url.scheme() == Scheme.HTTPS).findFirst();
     }
 
-    private static void checkPair(Path certificate, Path key, String missing)
-            throws ConfigException {
+    private static void checkPair(Path certificate, Path key, String missing) throws ConfigException {
         if (isGiven(certificate) != isGiven(key)) {
             throw ConfigException.plain(
-                    "KeyFile and CertFile must both be present[key: %s, cert: %s]"
-                            .formatted(key, certificate));
+                    "KeyFile and CertFile must both be present[key: %s, cert: %s]".formatted(key, certificate));
         }
         if (!isGiven(certificate)) {
             throw ConfigException.plain(missing);
@@ -145,11 +128,10 @@ final class TlsAssembly {
         List<String> commonNames = settings.value(TlsFlags.PEER_CERT_ALLOWED_CN);
         List<String> hostnames = settings.value(TlsFlags.PEER_CERT_ALLOWED_HOSTNAME);
         if (!commonNames.isEmpty() && !hostnames.isEmpty()) {
-            throw ConfigException.plain(
-                    "AllowedCN and AllowedHostname are mutually exclusive (cn=%s, hostname=%s)"
-                            .formatted(
-                                    FlagTexts.quote(String.join(",", commonNames)),
-                                    FlagTexts.quote(String.join(",", hostnames))));
+            throw ConfigException.plain("AllowedCN and AllowedHostname are mutually exclusive (cn=%s, hostname=%s)"
+                    .formatted(
+                            FlagTexts.quote(String.join(",", commonNames)),
+                            FlagTexts.quote(String.join(",", hostnames))));
         }
         if (!commonNames.isEmpty()) {
             return new AllowedName.CommonName(commonNames);

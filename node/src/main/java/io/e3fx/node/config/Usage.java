@@ -17,10 +17,9 @@ public final class Usage {
 
     /** {@return all flags, those that have an effect with their defaults; ends with a line break} */
     public static String help() {
-        var help =
-                new StringBuilder("Usage:\n\n  ")
-                        .append(COMMAND)
-                        .append(" [flags]\n    Run one member of a cluster until it is stopped.\n");
+        var help = new StringBuilder("Usage:\n\n  ")
+                .append(COMMAND)
+                .append(" [flags]\n    Run one member of a cluster until it is stopped.\n");
         for (Group group : Group.values()) {
             help.append('\n').append(group.title()).append(":\n");
             for (Flag<?> flag : Flags.ALL) {
@@ -37,14 +36,12 @@ public final class Usage {
         appendNames(help, "Accepted with a warning, without effect", WithoutEffect.class);
         appendNames(help, "Refused unless they have their default", Refused.class);
         return help.append('\n')
-                .append(
-                        "One dash or two, '--flag value' or '--flag=value'; a switch may stand alone.\n")
+                .append("One dash or two, '--flag value' or '--flag=value'; a switch may stand alone.\n")
                 .append("--some-flag may be given as ETCD_SOME_FLAG, but not both ways at once.\n")
                 .toString();
     }
 
-    private static void appendNames(
-            StringBuilder help, String title, Class<? extends Treatment> treatment) {
+    private static void appendNames(StringBuilder help, String title, Class<? extends Treatment> treatment) {
         help.append('\n').append(title).append(":\n");
         var line = new StringBuilder(" ");
         for (Flag<?> flag : Flags.ALL) {

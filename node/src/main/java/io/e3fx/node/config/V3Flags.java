@@ -13,50 +13,32 @@ import java.util.regex.Pattern;
 /** The flags of the v3 API that have an effect, and what they say together. */
 final class V3Flags {
     static final Flag<Boolean> GATEWAY =
-            used(
-                    "enable-grpc-gateway",
-                    FlagTypes.SWITCH,
-                    "true",
-                    "Serve the v3 API as JSON below /v3/, too.");
-    static final Flag<Long> MAX_TXN_OPS =
-            used(
-                    "max-txn-ops",
-                    FlagTypes.COUNT,
-                    "128",
-                    "The most comparisons or operations in a list of a v3 transaction.");
-    static final Flag<Long> MAX_REQUEST_BYTES =
-            used(
-                    "max-request-bytes",
-                    FlagTypes.COUNT,
-                    "1572864",
-                    "The maximum size of a v3 request in bytes. Capped, with a warning, at 10 MiB, or less with a heap below 384 MiB.");
-    static final Flag<Long> QUOTA =
-            used(
-                    "quota-backend-bytes",
-                    FlagTypes.INTEGER,
-                    "0",
-                    "The most bytes of v3 keys and their history, by the smallest of all members; all that fits when 0.");
-    static final Flag<String> COMPACTION_MODE =
-            used(
-                    "auto-compaction-mode",
-                    FlagTypes.TEXT,
-                    "periodic",
-                    "What --auto-compaction-retention counts: 'periodic' for time, 'revision' for revisions.");
-    static final Flag<String> COMPACTION_RETENTION =
-            used(
-                    "auto-compaction-retention",
-                    FlagTypes.TEXT,
-                    "0",
-                    "How much history of the v3 keys is kept: hours or a time like 30m, or a number of revisions; all when 0.");
+            used("enable-grpc-gateway", FlagTypes.SWITCH, "true", "Serve the v3 API as JSON below /v3/, too.");
+    static final Flag<Long> MAX_TXN_OPS = used(
+            "max-txn-ops", FlagTypes.COUNT, "128", "The most comparisons or operations in a list of a v3 transaction.");
+    static final Flag<Long> MAX_REQUEST_BYTES = used(
+            "max-request-bytes",
+            FlagTypes.COUNT,
+            "1572864",
+            "The maximum size of a v3 request in bytes. Capped, with a warning, at 10 MiB, or less with a heap below 384 MiB.");
+    static final Flag<Long> QUOTA = used(
+            "quota-backend-bytes",
+            FlagTypes.INTEGER,
+            "0",
+            "The most bytes of v3 keys and their history, by the smallest of all members; all that fits when 0.");
+    static final Flag<String> COMPACTION_MODE = used(
+            "auto-compaction-mode",
+            FlagTypes.TEXT,
+            "periodic",
+            "What --auto-compaction-retention counts: 'periodic' for time, 'revision' for revisions.");
+    static final Flag<String> COMPACTION_RETENTION = used(
+            "auto-compaction-retention",
+            FlagTypes.TEXT,
+            "0",
+            "How much history of the v3 keys is kept: hours or a time like 30m, or a number of revisions; all when 0.");
 
     static final List<Flag<?>> ALL =
-            List.of(
-                    GATEWAY,
-                    MAX_TXN_OPS,
-                    MAX_REQUEST_BYTES,
-                    QUOTA,
-                    COMPACTION_MODE,
-                    COMPACTION_RETENTION);
+            List.of(GATEWAY, MAX_TXN_OPS, MAX_REQUEST_BYTES, QUOTA, COMPACTION_MODE, COMPACTION_RETENTION);
 
     private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
 
@@ -118,27 +100,26 @@ final class V3Flags {
         } catch (InvalidValueException _) {
             return Optional.empty();
         }
-        double seconds = PART.matcher(duration).results().mapToDouble(V3Flags::seconds).sum();
+        double seconds =
+                PART.matcher(duration).results().mapToDouble(V3Flags::seconds).sum();
         return duration.startsWith("-") && seconds > 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.round(1e9 * seconds)));
     }
 
     private static double seconds(MatchResult part) {
-        double unit =
-                switch (part.group(2)) {
-                    case "h" -> 3600;
-                    case "m" -> 60;
-                    case "s" -> 1;
-                    case "ms" -> 1e-3;
-                    case "ns" -> 1e-9;
-                    default -> 1e-6;
-                };
+        double unit = switch (part.group(2)) {
+            case "h" -> 3600;
+            case "m" -> 60;
+            case "s" -> 1;
+            case "ms" -> 1e-3;
+            case "ns" -> 1e-9;
+            default -> 1e-6;
+        };
         return Double.parseDouble(part.group(1)) * unit;
     }
 
-    private static <T> Flag<T> used(
-            String name, FlagType<T> type, String defaultText, String help) {
+    private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, String help) {
         return new Flag<>(name, type, defaultText, new Used(Group.V3, help));
     }
 }

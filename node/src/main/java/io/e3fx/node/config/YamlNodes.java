@@ -52,18 +52,13 @@ final class YamlNodes {
 
     /** Reads what is in a file. */
     static YamlNodes parse(Path path, String contents) throws ConfigException {
-        LoadSettings settings =
-                LoadSettings.builder()
-                        .setSchema(new CoreSchema())
-                        .setAllowNonScalarKeys(true)
-                        .build();
+        LoadSettings settings = LoadSettings.builder()
+                .setSchema(new CoreSchema())
+                .setAllowNonScalarKeys(true)
+                .build();
         try {
-            Iterator<Node> documents =
-                    new Composer(
-                            settings,
-                            new ShallowParser(
-                                    new ParserImpl(
-                                            settings, new StreamReader(settings, contents))));
+            Iterator<Node> documents = new Composer(
+                    settings, new ShallowParser(new ParserImpl(settings, new StreamReader(settings, contents))));
             var top = documents.hasNext() ? Optional.of(documents.next()) : Optional.<Node>empty();
             if (documents.hasNext()) {
                 throw invalid(path, "more than one document");
@@ -98,7 +93,10 @@ final class YamlNodes {
             throw ConfigException.invalid(e.getMessage() + ".");
         }
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException e) {
             throw invalid(path, "not UTF-8");
         }

@@ -79,15 +79,15 @@ public final class Faults {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        List<Effect> effects =
-                inForce().stream()
-                        .map(Timed::fault)
-                        .filter(fault -> fault.concerns(peer, direction))
-                        .map(Fault::effect)
-                        .toList();
+        List<Effect> effects = inForce().stream()
+                .map(Timed::fault)
+                .filter(fault -> fault.concerns(peer, direction))
+                .map(Fault::effect)
+                .toList();
         Optional<Effect> refuse =
                 effects.stream().filter(Effect.Refuse.class::isInstance).findFirst();
-        Optional<Effect> drop = effects.stream().filter(Effect.Drop.class::isInstance).findFirst();
+        Optional<Effect> drop =
+                effects.stream().filter(Effect.Drop.class::isInstance).findFirst();
         return refuse.or(() -> drop).or(() -> delay(effects));
     }
 

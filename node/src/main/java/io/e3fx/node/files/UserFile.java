@@ -34,16 +34,11 @@ public final class UserFile {
 
     /** {@return the failure to open or read a file, with one line for the user} */
     public static IOException failure(Path path, IOException e) {
-        String line =
-                switch (e) {
-                    case NoSuchFileException _ -> "open " + path + ": no such file or directory";
-                    case AccessDeniedException _ -> "open " + path + ": permission denied";
-                    default ->
-                            "read "
-                                    + path
-                                    + ": "
-                                    + (Files.isDirectory(path) ? "is a directory" : e.getMessage());
-                };
+        String line = switch (e) {
+            case NoSuchFileException _ -> "open " + path + ": no such file or directory";
+            case AccessDeniedException _ -> "open " + path + ": permission denied";
+            default -> "read " + path + ": " + (Files.isDirectory(path) ? "is a directory" : e.getMessage());
+        };
         return new IOException(line, e);
     }
 }

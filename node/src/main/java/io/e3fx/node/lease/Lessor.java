@@ -48,9 +48,7 @@ public final class Lessor implements LeaseTimes {
         Leadership leadership = consensus.leadership();
         Applied applied = consensus.applied();
         // Until then entries of earlier terms may be missing.
-        boolean leads =
-                leadership.role() == Leadership.Role.LEADER
-                        && applied.raftTerm() == leadership.raftTerm();
+        boolean leads = leadership.role() == Leadership.Role.LEADER && applied.raftTerm() == leadership.raftTerm();
         if (!leads) {
             return;
         }
@@ -74,17 +72,14 @@ public final class Lessor implements LeaseTimes {
             term = newTerm;
             return;
         }
-        proposed =
-                propose(new V3Request.LeaseRestart())
-                        .thenAccept(committed -> {
-                            if (committed.applied().raftTerm() == newTerm) {
-                                term = newTerm;
-                            }
-                        });
+        proposed = propose(new V3Request.LeaseRestart()).thenAccept(committed -> {
+            if (committed.applied().raftTerm() == newTerm) {
+                term = newTerm;
+            }
+        });
     }
 
-    private CompletableFuture<? extends Consensus.Committed<?>> propose(
-            V3Request<V3Response.Done> request) {
+    private CompletableFuture<? extends Consensus.Committed<?>> propose(V3Request<V3Response.Done> request) {
         return consensus.propose(new Command.OfV3<>(request, clock.instant()));
     }
 
@@ -99,26 +94,23 @@ public final class Lessor implements LeaseTimes {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             return deadlines.renew(leases, lease)
-                    ? CompletableFuture.completedFuture(
-                            Optional.of(Duration.ofSeconds(lease.ttlSeconds())))
+                    ? CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(lease.ttlSeconds())))
                     : revoked(id);
         });
     }
 
     /** The client must not be told that the lease is gone as long as it sees its keys. */
     private CompletableFuture<Optional<Duration>> revoked(long id) {
-        return proposed.thenCompose(_ ->
-                consensus.applied().state().v3().leases().byId().containsKey(id)
-                        ? CompletableFuture.failedFuture(
-                                new NotCommittedException("the lease is about to be revoked"))
+        return proposed.thenCompose(
+                _ -> consensus.applied().state().v3().leases().byId().containsKey(id)
+                        ? CompletableFuture.failedFuture(new NotCommittedException("the lease is about to be revoked"))
                         : CompletableFuture.completedFuture(Optional.empty()));
     }
 
     @Override
     public CompletableFuture<Optional<Duration>> left(long id) {
         return leases().thenApply(leases ->
-                Optional.ofNullable(leases.byId().get(id))
-                        .map(lease -> deadlines.left(leases, lease)));
+                Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.left(leases, lease)));
     }
 
     /** All leases that were granted before this call, once it is certain that no other member counts their time. */
@@ -128,9 +120,9 @@ public final class Lessor implements LeaseTimes {
                 .thenCompose(applied ->
                         // A later leader would have put entries of its term before what was read.
                         applied.raftTerm() == term
-                                ? CompletableFuture.completedFuture(applied.state().v3().leases())
+                                ? CompletableFuture.completedFuture(
+                                        applied.state().v3().leases())
                                 : CompletableFuture.failedFuture(
-                                        new NotCommittedException(
-                                                "this member does not count the time of leases")));
+                                        new NotCommittedException("this member does not count the time of leases")));
     }
 }

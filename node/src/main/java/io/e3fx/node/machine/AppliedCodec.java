@@ -33,8 +33,7 @@ public final class AppliedCodec {
 
     /** Writes a snapshot to {@code target}, which is flushed but neither forced nor closed. */
     public static void write(Applied applied, OutputStream target) throws IOException {
-        DigestOutputStream digested =
-                new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), sha256());
+        DigestOutputStream digested = new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), sha256());
         Encoder out = new Encoder(digested);
         digested.write(MAGIC);
         State state = applied.state();
@@ -85,8 +84,7 @@ public final class AppliedCodec {
     }
 
     private static Applied readWhole(InputStream source, Heap heap) throws IOException {
-        DigestInputStream digested =
-                new DigestInputStream(new BufferedInputStream(source, 1 << 16), sha256());
+        DigestInputStream digested = new DigestInputStream(new BufferedInputStream(source, 1 << 16), sha256());
         Decoder in = new Decoder(digested);
         if (!Arrays.equals(digested.readNBytes(MAGIC.length), MAGIC)) {
             throw new CorruptDataException("not a snapshot of e3fx");
@@ -119,14 +117,7 @@ public final class AppliedCodec {
         }
         in.end();
         return new Applied(
-                new State(
-                        format,
-                        membership,
-                        clusterVersion,
-                        marks,
-                        new State.V2(store, auth, counts),
-                        v3,
-                        v3Auth),
+                new State(format, membership, clusterVersion, marks, new State.V2(store, auth, counts), v3, v3Auth),
                 raftIndex,
                 raftTerm);
     }

@@ -104,13 +104,7 @@ public final class BatchCodec {
                 V3AuthCodec.write(out, change);
             }
             case Command.Expire _, Command.Barrier _ -> {}
-            case Command.Publish(
-                            var member,
-                            var name,
-                            var clientUrls,
-                            var data,
-                            long capacityBytes,
-                            var _) -> {
+            case Command.Publish(var member, var name, var clientUrls, var data, long capacityBytes, var _) -> {
                 out.number(member.value());
                 out.text(name);
                 out.urls(clientUrls);
@@ -171,22 +165,14 @@ public final class BatchCodec {
             case EXPIRE -> new Command.Expire(at);
             case BARRIER -> new Command.Barrier(at);
             case PUBLISH ->
-                    new Command.Publish(
-                            new MemberId(in.number()),
-                            in.text(),
-                            in.urls(),
-                            new DataId(in.number()),
-                            in.number(),
-                            at);
+                new Command.Publish(
+                        new MemberId(in.number()), in.text(), in.urls(), new DataId(in.number()), in.number(), at);
             case DECIDE_CLUSTER_VERSION -> new Command.DecideClusterVersion(in.text(), at);
             case CHANGE_AUTH -> new Command.ChangeAuth(V2AuthCodec.readChange(in), at);
-            case ADD_MEMBER ->
-                    new Command.AddMember(new MemberId(in.number()), readPeerUrls(in), at);
-            case MOVE_MEMBER ->
-                    new Command.MoveMember(new MemberId(in.number()), readPeerUrls(in), at);
+            case ADD_MEMBER -> new Command.AddMember(new MemberId(in.number()), readPeerUrls(in), at);
+            case MOVE_MEMBER -> new Command.MoveMember(new MemberId(in.number()), readPeerUrls(in), at);
             case REMOVE_MEMBER -> new Command.RemoveMember(new MemberId(in.number()), at);
-            case ADMIT_MEMBER ->
-                    new Command.AdmitMember(new MemberId(in.number()), new DataId(in.number()), at);
+            case ADMIT_MEMBER -> new Command.AdmitMember(new MemberId(in.number()), new DataId(in.number()), at);
             case V3 -> {
                 Caller caller = V3AuthCodec.readCaller(in);
                 yield new Command.OfV3<>(V3RequestCodec.read(in), caller, at);
@@ -195,8 +181,7 @@ public final class BatchCodec {
                 Caller caller = V3AuthCodec.readCaller(in);
                 yield new Command.OfV3Auth(V3AuthCodec.readCommand(in), caller, at);
             }
-            case ADD_LEARNER ->
-                    new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), at);
+            case ADD_LEARNER -> new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), at);
             case PROMOTE_MEMBER -> new Command.PromoteMember(new MemberId(in.number()), at);
             case RAISE_FORMAT -> new Command.RaiseFormat(DataFormat.of(in.tag()), at);
             default -> throw new CorruptDataException("an unknown command: " + tag);

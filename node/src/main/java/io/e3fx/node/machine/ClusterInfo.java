@@ -19,11 +19,7 @@ import java.util.Set;
  *     has forgotten its votes
  */
 public record ClusterInfo(
-        Founders founders,
-        Membership membership,
-        long raftIndex,
-        Set<MemberId> voters,
-        Map<MemberId, DataId> met) {
+        Founders founders, Membership membership, long raftIndex, Set<MemberId> voters, Map<MemberId, DataId> met) {
     public ClusterInfo {
         voters = Set.copyOf(voters);
         met = Map.copyOf(met);

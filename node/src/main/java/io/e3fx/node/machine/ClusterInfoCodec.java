@@ -34,8 +34,7 @@ public final class ClusterInfoCodec {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 10);
         Encoder out = new Encoder(bytes);
         try {
-            boolean hasLearners =
-                    known.membership().members().stream().anyMatch(ClusterMember::isLearner);
+            boolean hasLearners = known.membership().members().stream().anyMatch(ClusterMember::isLearner);
             out.tag(hasLearners ? VERSION : WITHOUT_LEARNERS);
             Founders founders = known.founders();
             out.text(founders.token());
@@ -75,8 +74,7 @@ public final class ClusterInfoCodec {
         try {
             int version = in.tag();
             if (version < BEFORE_MEETINGS || version > VERSION) {
-                throw new CorruptDataException(
-                        "a cluster of version " + version + ", this program knows " + VERSION);
+                throw new CorruptDataException("a cluster of version " + version + ", this program knows " + VERSION);
             }
             String token = in.text();
             SortedMap<String, List<MemberUrl>> peerUrlsByName = new TreeMap<>();
@@ -100,8 +98,7 @@ public final class ClusterInfoCodec {
                 membership = MembershipCodec.readLearners(in, membership);
             }
             in.end();
-            return new ClusterInfo(
-                    new Founders(token, peerUrlsByName), membership, raftIndex, voters, met);
+            return new ClusterInfo(new Founders(token, peerUrlsByName), membership, raftIndex, voters, met);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptDataException("not a cluster", e);
         }

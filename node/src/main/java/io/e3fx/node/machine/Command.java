@@ -43,8 +43,7 @@ public sealed interface Command<R> {
                     PromoteMember _,
                     AdmitMember _,
                     DecideClusterVersion _,
-                    RaiseFormat _ ->
-                    0;
+                    RaiseFormat _ -> 0;
         };
     }
 
@@ -108,24 +107,21 @@ public sealed interface Command<R> {
     }
 
     /** Adds a member that has not started yet. */
-    record AddMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt)
-            implements OfMembers {
+    record AddMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
         public AddMember {
             peerUrls = List.copyOf(peerUrls);
         }
     }
 
     /** Changes where a member's peers reach it. */
-    record MoveMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt)
-            implements OfMembers {
+    record MoveMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
         public MoveMember {
             peerUrls = List.copyOf(peerUrls);
         }
     }
 
     /** Adds a member that does not vote until it is promoted. Only for clusters with {@link DataFormat#TWO}. */
-    record AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt)
-            implements OfMembers {
+    record AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
         public AddLearner {
             peerUrls = List.copyOf(peerUrls);
         }

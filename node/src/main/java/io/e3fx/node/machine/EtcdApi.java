@@ -26,9 +26,7 @@ public enum EtcdApi {
     /** The API that has auth disabled while the other has it enabled, if any. */
     public static Optional<EtcdApi> unprotected(State state) {
         boolean isV2Enabled = state.v2().auth().isEnabled();
-        return isV2Enabled == state.v3Auth().isEnabled()
-                ? Optional.empty()
-                : Optional.of(isV2Enabled ? V3 : V2);
+        return isV2Enabled == state.v3Auth().isEnabled() ? Optional.empty() : Optional.of(isV2Enabled ? V3 : V2);
     }
 
     /** Whether this API has auth disabled while the other has it enabled. */
@@ -45,16 +43,16 @@ public enum EtcdApi {
     public Optional<RootUser> rootUser(State state, String name) {
         return switch (this) {
             case V2 ->
-                    state.v2()
-                            .auth()
-                            .user(name)
-                            .filter(V2User::hasRootRole)
-                            .map(user -> new RootUser(Optional.of(user.password().text())));
+                state.v2()
+                        .auth()
+                        .user(name)
+                        .filter(V2User::hasRootRole)
+                        .map(user -> new RootUser(Optional.of(user.password().text())));
             case V3 ->
-                    state.v3Auth()
-                            .user(name)
-                            .filter(V3User::isRoot)
-                            .map(user -> new RootUser(user.password().map(V3PasswordHash::text)));
+                state.v3Auth()
+                        .user(name)
+                        .filter(V3User::isRoot)
+                        .map(user -> new RootUser(user.password().map(V3PasswordHash::text)));
         };
     }
 

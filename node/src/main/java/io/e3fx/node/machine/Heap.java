@@ -35,9 +35,7 @@ public record Heap(long bytes) {
      */
     public int maxRequestBytes() {
         return Math.clamp(
-                (bytes - LEAST_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE,
-                DEFAULT_REQUEST_BYTES,
-                MAX_REQUEST_BYTES);
+                (bytes - LEAST_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
     }
 
     /**
@@ -48,9 +46,7 @@ public record Heap(long bytes) {
     public void checkForStart() throws NoRoomException {
         if (bytes < LEAST_BYTES) {
             throw new NoRoomException(
-                    "a heap of "
-                            + mebibytes(bytes)
-                            + " MiB is too small for a member: start it with -Xmx64m or more");
+                    "a heap of " + mebibytes(bytes) + " MiB is too small for a member: start it with -Xmx64m or more");
         }
     }
 
@@ -63,14 +59,13 @@ public record Heap(long bytes) {
      */
     public void checkFor(long keyBytes) throws NoRoomException {
         if (keyBytes > 2 * roomForKeys()) {
-            throw new NoRoomException(
-                    "the keys of the cluster take "
-                            + mebibytes(keyBytes)
-                            + " MiB, too much for a heap of "
-                            + mebibytes(bytes)
-                            + " MiB: start this member with -Xmx"
-                            + mebibytes(QUARTER * keyBytes)
-                            + "m or more");
+            throw new NoRoomException("the keys of the cluster take "
+                    + mebibytes(keyBytes)
+                    + " MiB, too much for a heap of "
+                    + mebibytes(bytes)
+                    + " MiB: start this member with -Xmx"
+                    + mebibytes(QUARTER * keyBytes)
+                    + "m or more");
         }
     }
 

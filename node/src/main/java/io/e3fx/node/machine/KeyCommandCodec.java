@@ -84,12 +84,10 @@ final class KeyCommandCodec {
         return switch (tag) {
             case SET -> new KeyCommand.Set(in.key(), readContent(in), in.expiry());
             case CREATE -> new KeyCommand.Create(in.key(), readContent(in), in.expiry());
-            case CREATE_IN_ORDER ->
-                    new KeyCommand.CreateInOrder(in.key(), readContent(in), in.expiry());
+            case CREATE_IN_ORDER -> new KeyCommand.CreateInOrder(in.key(), readContent(in), in.expiry());
             case UPDATE -> new KeyCommand.Update(in.key(), readFileContent(in), in.expiry());
             case COMPARE_AND_SWAP ->
-                    new KeyCommand.CompareAndSwap(
-                            in.key(), readCondition(in), readFileContent(in), in.expiry());
+                new KeyCommand.CompareAndSwap(in.key(), readCondition(in), readFileContent(in), in.expiry());
             case DELETE -> new KeyCommand.Delete(in.key(), in.constant(Deletion.class));
             case COMPARE_AND_DELETE -> new KeyCommand.CompareAndDelete(in.key(), readCondition(in));
             default -> throw new CorruptDataException("an unknown command: " + tag);

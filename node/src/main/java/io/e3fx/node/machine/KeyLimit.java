@@ -31,13 +31,10 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     private static final long MOST_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {
-        Optional<ClusterMember> smallest =
-                membership.byId().values().stream()
-                        .filter(member -> member.capacityBytes() > 0)
-                        .min((one, other) ->
-                                Long.compare(one.capacityBytes(), other.capacityBytes()));
-        return new KeyLimit(
-                smallest.map(ClusterMember::capacityBytes).orElse(UNTOLD_BYTES), smallest);
+        Optional<ClusterMember> smallest = membership.byId().values().stream()
+                .filter(member -> member.capacityBytes() > 0)
+                .min((one, other) -> Long.compare(one.capacityBytes(), other.capacityBytes()));
+        return new KeyLimit(smallest.map(ClusterMember::capacityBytes).orElse(UNTOLD_BYTES), smallest);
     }
 
     /** How many bytes the history of events may take; the newest event stays however large it is. */
@@ -53,11 +50,8 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     KeyChange checked(V2Store before, long besideBytes, KeyChange change) {
         return change instanceof KeyChange.Done(V2Store after, var _)
                         && isTooMuch(before.bytes(), after.bytes(), besideBytes)
-                ? new KeyChange.Refused(
-                        new StoreError(
-                                V2ErrorCode.RAFT_INTERNAL,
-                                Bytes.of(noRoom("the keys", after.bytes() + besideBytes)),
-                                0))
+                ? new KeyChange.Refused(new StoreError(
+                        V2ErrorCode.RAFT_INTERNAL, Bytes.of(noRoom("the keys", after.bytes() + besideBytes)), 0))
                 : change;
     }
 
@@ -68,8 +62,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
             return transition;
         }
         String message = noRoom("keys, users and roles", after + besideBytes);
-        return new Auth.Transition(
-                before, 0, new AuthOutcome.Refused(new AuthRefusal.NoRoom(message)));
+        return new Auth.Transition(before, 0, new AuthOutcome.Refused(new AuthRefusal.NoRoom(message)));
     }
 
     private boolean isTooMuch(long before, long after, long beside) {

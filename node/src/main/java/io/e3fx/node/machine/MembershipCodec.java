@@ -43,17 +43,16 @@ final class MembershipCodec {
         int count = in.count();
         for (int i = 0; i < count; i++) {
             MemberId id = new MemberId(in.number());
-            members =
-                    members.plus(
+            members = members.plus(
+                    id,
+                    new ClusterMember(
                             id,
-                            new ClusterMember(
-                                    id,
-                                    in.text(),
-                                    in.urls(),
-                                    in.urls(),
-                                    readData(in),
-                                    in.number(),
-                                    ClusterMember.Standing.VOTER));
+                            in.text(),
+                            in.urls(),
+                            in.urls(),
+                            readData(in),
+                            in.number(),
+                            ClusterMember.Standing.VOTER));
         }
         PSet<MemberId> removed = HashTreePSet.empty();
         int removedCount = in.count();
@@ -79,9 +78,7 @@ final class MembershipCodec {
         for (int i = 0; i < count; i++) {
             MemberId id = new MemberId(in.number());
             ClusterMember member =
-                    membership
-                            .member(id)
-                            .orElseThrow(() -> new CorruptDataException("an unknown learner"));
+                    membership.member(id).orElseThrow(() -> new CorruptDataException("an unknown learner"));
             members = members.plus(id, member.withStanding(ClusterMember.Standing.LEARNER));
         }
         return new Membership(membership.clusterId(), members, membership.removed());

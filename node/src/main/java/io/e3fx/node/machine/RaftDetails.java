@@ -13,8 +13,7 @@ import java.util.List;
  * @param leaderChanges how many new leaders this member has seen since its start
  * @param followers the followers of a leader; empty on all others
  */
-public record RaftDetails(
-        Log log, Proposals proposals, long leaderChanges, List<Follower> followers) {
+public record RaftDetails(Log log, Proposals proposals, long leaderChanges, List<Follower> followers) {
     /** Keeps a copy. */
     public RaftDetails {
         followers = List.copyOf(followers);
@@ -30,8 +29,7 @@ public record RaftDetails(
      * @param applied up to here it is in this member's state
      * @param snapshot of the newest snapshot
      */
-    public record Log(
-            long first, long last, long flushed, long committed, long applied, long snapshot) {}
+    public record Log(long first, long last, long flushed, long committed, long applied, long snapshot) {}
 
     /**
      * Commands that this member's clients have given it.
@@ -49,6 +47,5 @@ public record RaftDetails(
      * @param matchIndex the last entry that it shares with the leader's log
      * @param sinceAnswer how long ago it answered last
      */
-    public record Follower(
-            MemberId member, long nextIndex, long matchIndex, Duration sinceAnswer) {}
+    public record Follower(MemberId member, long nextIndex, long matchIndex, Duration sinceAnswer) {}
 }

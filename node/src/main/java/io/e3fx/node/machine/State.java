@@ -64,11 +64,10 @@ public record State(
 
     /** The release of etcd whose APIs the cluster serves; empty until the leader has settled the version. */
     public Optional<String> etcdVersion() {
-        return clusterVersion.map(settled ->
-                switch (format) {
-                    case ONE -> settled;
-                    case TWO -> "3.5.0";
-                });
+        return clusterVersion.map(settled -> switch (format) {
+            case ONE -> settled;
+            case TWO -> "3.5.0";
+        });
     }
 
     /** The bytes that the keys of both APIs take in a member's memory. */
@@ -105,8 +104,7 @@ public record State(
     public record Mark(long incarnation, long sequence) {
         boolean covers(Batch batch) {
             long itsIncarnation = batch.origin().incarnation();
-            return itsIncarnation < incarnation
-                    || (itsIncarnation == incarnation && batch.sequence() <= sequence);
+            return itsIncarnation < incarnation || (itsIncarnation == incarnation && batch.sequence() <= sequence);
         }
     }
 
@@ -141,15 +139,7 @@ public record State(
         }
         Mark mark = new Mark(batch.origin().incarnation(), batch.sequence());
         TreePMap<MemberId, Mark> nextMarks = marks.plus(member, mark);
-        State state =
-                new State(
-                        format,
-                        membership,
-                        clusterVersion,
-                        nextMarks,
-                        v2,
-                        v3.swept(SWEPT_CHANGES),
-                        v3Auth);
+        State state = new State(format, membership, clusterVersion, nextMarks, v2, v3.swept(SWEPT_CHANGES), v3Auth);
         List<Object> outcomes = new ArrayList<>(batch.commands().size());
         List<KeyChange.Applied> applied = new ArrayList<>(batch.commands().size());
         for (Command<?> command : batch.commands()) {
@@ -171,65 +161,52 @@ public record State(
         Instant now = command.acceptedAt();
         return switch (command) {
             case Command.OfKey(var change, var _) ->
-                    key(change.action(), v2.store().apply(change, now));
+                key(change.action(), v2.store().apply(change, now));
             case Command.OfV3<?>(var request, var caller, var _) -> {
                 V3Store.Transition<?> done = apply(request, caller);
                 yield new Transition<>(with(done.next(), v3Auth), done.outcome(), List.of());
             }
             case Command.OfV3Auth(var change, var caller, var _) -> {
                 AuthStore.Transition done = v3Auth.apply(change, caller);
-                V3Outcome<V3Response.Done> outcome =
-                        done.refusal()
-                                .<V3Outcome<V3Response.Done>>map(V3Outcome.Refused::new)
-                                .orElse(
-                                        new V3Outcome.Answered<>(
-                                                new V3Response.Done(v3.revision())));
+                V3Outcome<V3Response.Done> outcome = done.refusal()
+                        .<V3Outcome<V3Response.Done>>map(V3Outcome.Refused::new)
+                        .orElse(new V3Outcome.Answered<>(new V3Response.Done(v3.revision())));
                 yield new Transition<>(with(v3, done.next()), outcome, List.of());
             }
             case Command.Expire _ -> {
                 V2Store.Expired expired = v2.store().expire(now);
-                WriteCounts next = v2.counts().done(Action.EXPIRE, expired.applied().size());
-                yield new Transition<>(
-                        with(expired.next(), next), new Command.Noted(), expired.applied());
+                WriteCounts next =
+                        v2.counts().done(Action.EXPIRE, expired.applied().size());
+                yield new Transition<>(with(expired.next(), next), new Command.Noted(), expired.applied());
             }
             case Command.Barrier _ -> new Transition<>(this, new Command.Noted(), List.of());
             case Command.Publish(var member, var name, var clientUrls, var data, long room, var _) ->
-                    members(membership.publish(member, name, clientUrls, data, room), Action.SET);
+                members(membership.publish(member, name, clientUrls, data, room), Action.SET);
             case Command.AddMember(var member, var peerUrls, var _) ->
-                    members(membership.add(member, peerUrls), Action.CREATE);
+                members(membership.add(member, peerUrls), Action.CREATE);
             case Command.AddLearner(var member, var peerUrls, var _) ->
-                    members(membership.addLearner(member, peerUrls), Action.CREATE);
-            case Command.PromoteMember(var member, var _) ->
-                    members(membership.promote(member), Action.UPDATE);
+                members(membership.addLearner(member, peerUrls), Action.CREATE);
+            case Command.PromoteMember(var member, var _) -> members(membership.promote(member), Action.UPDATE);
             case Command.MoveMember(var member, var peerUrls, var _) ->
-                    members(membership.move(member, peerUrls), Action.UPDATE);
+                members(membership.move(member, peerUrls), Action.UPDATE);
             case Command.RemoveMember(var member, var _) ->
-                    // etcd deletes it in one place and notes it in another.
-                    members(membership.remove(member), Action.DELETE, Action.CREATE);
-            case Command.AdmitMember(var member, var data, var _) ->
-                    members(membership.admit(member, data));
+                // etcd deletes it in one place and notes it in another.
+                members(membership.remove(member), Action.DELETE, Action.CREATE);
+            case Command.AdmitMember(var member, var data, var _) -> members(membership.admit(member, data));
             case Command.ChangeAuth(var change, var _) -> auth(change);
-            case Command.DecideClusterVersion _ when clusterVersion.isPresent() ->
-                    new Transition<>(this, new Command.Noted(), List.of());
+            case Command.DecideClusterVersion _
+            when clusterVersion.isPresent() -> new Transition<>(this, new Command.Noted(), List.of());
             case Command.DecideClusterVersion(var version, var _) -> decided(version);
             case Command.RaiseFormat(var wanted, var _) ->
-                    new Transition<>(
-                            new State(
-                                    format.orLater(wanted),
-                                    membership,
-                                    clusterVersion,
-                                    marks,
-                                    v2,
-                                    v3,
-                                    v3Auth),
-                            new Command.Noted(),
-                            List.of());
+                new Transition<>(
+                        new State(format.orLater(wanted), membership, clusterVersion, marks, v2, v3, v3Auth),
+                        new Command.Noted(),
+                        List.of());
         };
     }
 
     /** By the rights that the caller has now. */
-    private <R extends V3Response> V3Store.Transition<R> apply(
-            V3Request<R> request, Caller caller) {
+    private <R extends V3Response> V3Store.Transition<R> apply(V3Request<R> request, Caller caller) {
         return v3Auth.refusal(caller, request, v3.leases())
                 .map(why -> new V3Store.Transition<R>(v3, new V3Outcome.Refused<>(why)))
                 .orElseGet(() -> V3Limit.of(this).apply(v3, request));
@@ -240,36 +217,27 @@ public record State(
         long besideBytes = v2.auth().bytes() + v3.bytes();
         return switch (KeyLimit.of(membership).checked(v2.store(), besideBytes, change)) {
             case KeyChange.Done(V2Store next, KeyChange.Applied applied) ->
-                    new Transition<>(
-                            with(next, counts.done(action)),
-                            new KeyOutcome.Done(applied.event()),
-                            List.of(applied));
+                new Transition<>(
+                        with(next, counts.done(action)), new KeyOutcome.Done(applied.event()), List.of(applied));
             case KeyChange.Refused(var error) ->
-                    new Transition<>(
-                            with(v2.store(), counts.refused(action, error.code())),
-                            new KeyOutcome.Refused(error),
-                            List.of());
+                new Transition<>(
+                        with(v2.store(), counts.refused(action, error.code())),
+                        new KeyOutcome.Refused(error),
+                        List.of());
         };
     }
 
     /** Each write that etcd would make takes an index: its users and roles are keys beside the clients'. */
     private Transition<AuthOutcome> auth(V2AuthChange change) {
-        Auth.Transition transition =
-                KeyLimit.of(membership)
-                        .checked(
-                                v2.auth(),
-                                v2.store().bytes() + v3.bytes(),
-                                v2.auth().apply(change));
+        Auth.Transition transition = KeyLimit.of(membership)
+                .checked(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
         WriteCounts counts = v2.counts().changed(change, transition);
-        V2 next =
-                new V2(v2.store(), transition.next(), counts)
-                        .withTaken(transition.indexesTaken(), counts);
+        V2 next = new V2(v2.store(), transition.next(), counts).withTaken(transition.indexesTaken(), counts);
         return new Transition<>(with(next), transition.outcome(), List.of());
     }
 
     /** Members are keys in etcd too: {@code writes} are those that it makes, each takes an index. */
-    private Transition<Optional<Membership.Problem>> members(
-            Membership.Change change, Action... writes) {
+    private Transition<Optional<Membership.Problem>> members(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {
                 // A removed member proposes nothing any more, so no batch of it can come twice.
@@ -280,12 +248,9 @@ public record State(
                 }
                 V2 taken = v2.withTaken(writes.length, counts);
                 yield new Transition<>(
-                        new State(format, next, clusterVersion, left, taken, v3, v3Auth),
-                        Optional.empty(),
-                        List.of());
+                        new State(format, next, clusterVersion, left, taken, v3, v3Auth), Optional.empty(), List.of());
             }
-            case Membership.Change.Refused(var problem) ->
-                    new Transition<>(this, Optional.of(problem), List.of());
+            case Membership.Change.Refused(var problem) -> new Transition<>(this, Optional.of(problem), List.of());
         };
     }
 

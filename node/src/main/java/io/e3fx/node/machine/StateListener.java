@@ -24,13 +24,10 @@ public interface StateListener {
          *
          * @param outcomes one for each command, or none when they had been applied before
          */
-        public static Changes of(
-                List<? extends Command<?>> commands, List<?> outcomes, List<KeyChange.Applied> v2) {
+        public static Changes of(List<? extends Command<?>> commands, List<?> outcomes, List<KeyChange.Applied> v2) {
             List<Login> logins = new ArrayList<>();
             for (int i = 0; i < outcomes.size(); i++) {
-                if (commands.get(i)
-                                instanceof
-                                Command.OfV3Auth(V3AuthChange.Login login, var _, var acceptedAt)
+                if (commands.get(i) instanceof Command.OfV3Auth(V3AuthChange.Login login, var _, var acceptedAt)
                         && outcomes.get(i) instanceof V3Outcome.Answered<?>) {
                     logins.add(new Login(login, acceptedAt));
                 }

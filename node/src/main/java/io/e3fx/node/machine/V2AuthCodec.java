@@ -96,14 +96,11 @@ final class V2AuthCodec {
         int tag = in.tag();
         return switch (tag) {
             case PUT_USER -> new V2AuthChange.PutUser(in.text(), readPassword(in), readList(in));
-            case UPDATE_USER ->
-                    new V2AuthChange.UpdateUser(
-                            in.text(), readPassword(in), readTexts(in), readTexts(in));
+            case UPDATE_USER -> new V2AuthChange.UpdateUser(in.text(), readPassword(in), readTexts(in), readTexts(in));
             case DELETE_USER -> new V2AuthChange.DeleteUser(in.text());
             case CREATE_ROLE -> new V2AuthChange.CreateRole(in.text(), readPermissions(in));
             case UPDATE_ROLE ->
-                    new V2AuthChange.UpdateRole(
-                            in.text(), readSomePermissions(in), readSomePermissions(in));
+                new V2AuthChange.UpdateRole(in.text(), readSomePermissions(in), readSomePermissions(in));
             case DELETE_ROLE -> new V2AuthChange.DeleteRole(in.text());
             case ENABLE -> new V2AuthChange.Enable();
             case DISABLE -> new V2AuthChange.Disable();
@@ -111,8 +108,7 @@ final class V2AuthCodec {
         };
     }
 
-    private static void writePassword(Encoder out, Optional<V2PasswordHash> password)
-            throws IOException {
+    private static void writePassword(Encoder out, Optional<V2PasswordHash> password) throws IOException {
         out.flag(password.isPresent());
         if (password.isPresent()) {
             out.text(password.get().text());
@@ -123,8 +119,7 @@ final class V2AuthCodec {
         return in.flag() ? Optional.of(new V2PasswordHash(in.text())) : Optional.empty();
     }
 
-    private static void writePermissions(Encoder out, Optional<V2Permissions> permissions)
-            throws IOException {
+    private static void writePermissions(Encoder out, Optional<V2Permissions> permissions) throws IOException {
         out.flag(permissions.isPresent());
         if (permissions.isPresent()) {
             write(out, permissions.get());

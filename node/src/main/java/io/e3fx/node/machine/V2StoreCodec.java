@@ -48,11 +48,9 @@ final class V2StoreCodec {
         for (int i = 0; i < count; i++) {
             events.add(readEvent(in));
         }
-        V2Store store =
-                V2Store.restored(root, EventHistory.restored(events, oldestIndex, etcdIndex));
+        V2Store store = V2Store.restored(root, EventHistory.restored(events, oldestIndex, etcdIndex));
         if (store.bytes() != bytes) {
-            throw new CorruptDataException(
-                    "the keys take " + store.bytes() + " bytes, not " + bytes);
+            throw new CorruptDataException("the keys take " + store.bytes() + " bytes, not " + bytes);
         }
         return store;
     }
@@ -120,10 +118,8 @@ final class V2StoreCodec {
         return switch (tag) {
             case FILE -> new ReadFile(new File(in.bytes(), in.number(), in.number(), in.expiry()));
             case DIRECTORY ->
-                    new OpenDirectory(
-                            name,
-                            in.count(),
-                            Directory.of(TreePMap.empty(), in.number(), in.number(), in.expiry()));
+                new OpenDirectory(
+                        name, in.count(), Directory.of(TreePMap.empty(), in.number(), in.number(), in.expiry()));
             default -> throw new CorruptDataException("an unknown node: " + tag);
         };
     }
@@ -153,10 +149,7 @@ final class V2StoreCodec {
 
         Directory close() {
             return Directory.of(
-                    TreePMap.fromSortedMap(children),
-                    empty.modifiedIndex(),
-                    empty.createdIndex(),
-                    empty.expiry());
+                    TreePMap.fromSortedMap(children), empty.modifiedIndex(), empty.createdIndex(), empty.expiry());
         }
     }
 
@@ -174,11 +167,7 @@ final class V2StoreCodec {
         V2Event.Action action = in.constant(V2Event.Action.class);
         V2Event.Visibility visibility = in.constant(V2Event.Visibility.class);
         NodeImage node = readImage(in);
-        return new V2Event(
-                action,
-                visibility,
-                node,
-                in.flag() ? Optional.of(readImage(in)) : Optional.empty());
+        return new V2Event(action, visibility, node, in.flag() ? Optional.of(readImage(in)) : Optional.empty());
     }
 
     private static void write(Encoder out, NodeImage image) throws IOException {

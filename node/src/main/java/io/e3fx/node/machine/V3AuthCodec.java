@@ -70,7 +70,7 @@ final class V3AuthCodec {
             }
             case V3AuthChange.DeleteUser(var name) -> write(out, DELETE_USER, name);
             case V3AuthChange.ChangePassword(var user, var password) ->
-                    write(out, CHANGE_PASSWORD, user, password.text());
+                write(out, CHANGE_PASSWORD, user, password.text());
             case V3AuthChange.GrantRole(var user, var role) -> write(out, GRANT_ROLE, user, role);
             case V3AuthChange.RevokeRole(var user, var role) -> write(out, REVOKE_ROLE, user, role);
             case V3AuthChange.AddRole(var name) -> write(out, ADD_ROLE, name);
@@ -84,7 +84,7 @@ final class V3AuthCodec {
                 V3RequestCodec.write(out, keys);
             }
             case V3AuthChange.Login(var user, var password, var token) ->
-                    write(out, LOGIN, user, password.text(), token);
+                write(out, LOGIN, user, password.text(), token);
         }
     }
 
@@ -102,22 +102,16 @@ final class V3AuthCodec {
             case DISABLE -> new V3AuthChange.Disable();
             case ADD_USER -> new V3AuthChange.AddUser(in.text(), readPassword(in));
             case DELETE_USER -> new V3AuthChange.DeleteUser(in.text());
-            case CHANGE_PASSWORD ->
-                    new V3AuthChange.ChangePassword(in.text(), new V3PasswordHash(in.text()));
+            case CHANGE_PASSWORD -> new V3AuthChange.ChangePassword(in.text(), new V3PasswordHash(in.text()));
             case GRANT_ROLE -> new V3AuthChange.GrantRole(in.text(), in.text());
             case REVOKE_ROLE -> new V3AuthChange.RevokeRole(in.text(), in.text());
             case ADD_ROLE -> new V3AuthChange.AddRole(in.text());
             case DELETE_ROLE -> new V3AuthChange.DeleteRole(in.text());
             case GRANT_PERMISSION ->
-                    new V3AuthChange.GrantPermission(
-                            in.text(),
-                            new V3Permission(
-                                    in.constant(V3Permission.Type.class),
-                                    V3RequestCodec.readKeys(in)));
-            case REVOKE_PERMISSION ->
-                    new V3AuthChange.RevokePermission(in.text(), V3RequestCodec.readKeys(in));
-            case LOGIN ->
-                    new V3AuthChange.Login(in.text(), new V3PasswordHash(in.text()), in.text());
+                new V3AuthChange.GrantPermission(
+                        in.text(), new V3Permission(in.constant(V3Permission.Type.class), V3RequestCodec.readKeys(in)));
+            case REVOKE_PERMISSION -> new V3AuthChange.RevokePermission(in.text(), V3RequestCodec.readKeys(in));
+            case LOGIN -> new V3AuthChange.Login(in.text(), new V3PasswordHash(in.text()), in.text());
             default -> throw new CorruptDataException("an unknown command about users: " + tag);
         };
     }
@@ -138,7 +132,8 @@ final class V3AuthCodec {
         for (V3Role role : auth.roles().values()) {
             out.text(role.name());
             out.number(role.permissions().size());
-            for (Map.Entry<KeyRange, V3Permission.Type> each : role.permissions().entrySet()) {
+            for (Map.Entry<KeyRange, V3Permission.Type> each :
+                    role.permissions().entrySet()) {
                 write(out, each.getValue(), each.getKey());
             }
         }
@@ -171,8 +166,7 @@ final class V3AuthCodec {
         return names;
     }
 
-    private static TreePMap<KeyRange, V3Permission.Type> readPermissions(Decoder in)
-            throws IOException {
+    private static TreePMap<KeyRange, V3Permission.Type> readPermissions(Decoder in) throws IOException {
         TreePMap<KeyRange, V3Permission.Type> permissions = TreePMap.empty();
         int count = in.count();
         for (int i = 0; i < count; i++) {
@@ -182,8 +176,7 @@ final class V3AuthCodec {
         return permissions;
     }
 
-    private static void write(Encoder out, V3Permission.Type type, KeyRange keys)
-            throws IOException {
+    private static void write(Encoder out, V3Permission.Type type, KeyRange keys) throws IOException {
         out.constant(type);
         V3RequestCodec.write(out, keys);
     }

@@ -21,12 +21,12 @@ record V3Limit(long bytes, long member) {
     static V3Limit of(State state) {
         KeyLimit all = KeyLimit.of(state.membership());
         long besideBytes = state.v2().store().bytes() + state.v2().auth().bytes();
-        V3Limit limit =
-                new V3Limit(
-                        all.bytes() - Math.max(besideBytes, all.bytes() / V2_PART),
-                        all.smallest().map(ClusterMember::id).map(MemberId::value).orElse(0L));
+        V3Limit limit = new V3Limit(
+                all.bytes() - Math.max(besideBytes, all.bytes() / V2_PART),
+                all.smallest().map(ClusterMember::id).map(MemberId::value).orElse(0L));
         for (Map.Entry<Long, Long> quota : state.v3().spaceQuota().quotas().entrySet()) {
-            boolean isPresent = state.membership().member(new MemberId(quota.getKey())).isPresent();
+            boolean isPresent =
+                    state.membership().member(new MemberId(quota.getKey())).isPresent();
             if (isPresent && quota.getValue() < limit.bytes()) {
                 limit = new V3Limit(quota.getValue(), quota.getKey());
             }
@@ -38,8 +38,6 @@ record V3Limit(long bytes, long member) {
     <R extends V3Response> V3Store.Transition<R> apply(V3Store store, V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         long after = transition.next().bytes();
-        return request.needsRoom() && after > store.bytes() && after > bytes
-                ? store.full(member)
-                : transition;
+        return request.needsRoom() && after > store.bytes() && after > bytes ? store.full(member) : transition;
     }
 }

@@ -109,9 +109,7 @@ final class V3RequestCodec {
         int tag = in.tag();
         return switch (tag) {
             case RANGE -> readRange(in);
-            case PUT ->
-                    new V3Request.Put(
-                            in.byteString(), in.byteString(), in.signed(), readOptions(in));
+            case PUT -> new V3Request.Put(in.byteString(), in.byteString(), in.signed(), readOptions(in));
             case DELETE_RANGE -> new V3Request.DeleteRange(readKeys(in), readOptions(in));
             case TXN -> new V3Request.Txn(readCompares(in), readOps(in), readOps(in));
             case COMPACT -> new V3Request.Compact(in.signed());
@@ -230,8 +228,7 @@ final class V3RequestCodec {
         int count = in.count();
         List<Compare> compares = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            compares.add(
-                    new Compare(readKeys(in), in.constant(Compare.Result.class), readTarget(in)));
+            compares.add(new Compare(readKeys(in), in.constant(Compare.Result.class), readTarget(in)));
         }
         return compares;
     }

@@ -63,9 +63,7 @@ final class V3StoreCodec {
             log.add(versions.get(position));
         }
         return V3Store.restored(
-                Keyspace.restored(versions, log, revision, compactedRevision, sweptChanges),
-                leases,
-                spaceQuota);
+                Keyspace.restored(versions, log, revision, compactedRevision, sweptChanges), leases, spaceQuota);
     }
 
     private static void write(Encoder out, SpaceQuota spaceQuota) throws IOException {

@@ -51,9 +51,7 @@ public final class WriteCounts {
         }
         WriteCounts next = with(action, succeeded(action), failed(action) + 1);
         boolean alsoAsSet = action == Action.CREATE && code == V2ErrorCode.NOT_A_DIRECTORY;
-        return alsoAsSet
-                ? next.with(Action.SET, next.succeeded(Action.SET), next.failed(Action.SET) + 1)
-                : next;
+        return alsoAsSet ? next.with(Action.SET, next.succeeded(Action.SET), next.failed(Action.SET) + 1) : next;
     }
 
     /** Users and roles are keys in etcd: what is made on the way is created, the change itself is done last. */
@@ -62,19 +60,13 @@ public final class WriteCounts {
         if (writes == 0 || transition.outcome() instanceof AuthOutcome.Refused) {
             return done(Action.CREATE, writes);
         }
-        Action last =
-                switch (change) {
-                    case V2AuthChange.PutUser _
-                            when transition.outcome() instanceof AuthOutcome.UserUpdated ->
-                            Action.UPDATE;
-                    case V2AuthChange.PutUser _, V2AuthChange.CreateRole _ -> Action.CREATE;
-                    case V2AuthChange.UpdateUser _,
-                            V2AuthChange.UpdateRole _,
-                            V2AuthChange.Enable _,
-                            V2AuthChange.Disable _ ->
-                            Action.UPDATE;
-                    case V2AuthChange.DeleteUser _, V2AuthChange.DeleteRole _ -> Action.DELETE;
-                };
+        Action last = switch (change) {
+            case V2AuthChange.PutUser _ when transition.outcome() instanceof AuthOutcome.UserUpdated -> Action.UPDATE;
+            case V2AuthChange.PutUser _, V2AuthChange.CreateRole _ -> Action.CREATE;
+            case V2AuthChange.UpdateUser _, V2AuthChange.UpdateRole _, V2AuthChange.Enable _, V2AuthChange.Disable _ ->
+                Action.UPDATE;
+            case V2AuthChange.DeleteUser _, V2AuthChange.DeleteRole _ -> Action.DELETE;
+        };
         return done(Action.CREATE, writes - 1).done(last);
     }
 
@@ -82,8 +74,7 @@ public final class WriteCounts {
         return switch (action) {
             case UPDATE -> code == V2ErrorCode.ROOT_IS_READ_ONLY || code == V2ErrorCode.NOT_A_FILE;
             case COMPARE_AND_SWAP, DELETE -> code == V2ErrorCode.ROOT_IS_READ_ONLY;
-            case COMPARE_AND_DELETE ->
-                    code == V2ErrorCode.NOT_A_FILE || code == V2ErrorCode.COMPARE_FAILED;
+            case COMPARE_AND_DELETE -> code == V2ErrorCode.NOT_A_FILE || code == V2ErrorCode.COMPARE_FAILED;
             case SET, CREATE, EXPIRE -> false;
         };
     }

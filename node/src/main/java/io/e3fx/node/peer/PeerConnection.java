@@ -127,11 +127,10 @@ final class PeerConnection implements AutoCloseable {
     private void write(Message message) throws IOException {
         byte[] content = message.content();
         boolean isSmall = content.length <= SMALL;
-        ByteBuffer bytes =
-                ByteBuffer.allocate(Integer.BYTES + HEADER + (isSmall ? content.length : 0))
-                        .putInt(HEADER + content.length)
-                        .put(message.kind())
-                        .putLong(message.call());
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + HEADER + (isSmall ? content.length : 0))
+                .putInt(HEADER + content.length)
+                .put(message.kind())
+                .putLong(message.call());
         if (isSmall) {
             out.write(bytes.put(content).array());
         } else {

@@ -184,10 +184,8 @@ public final class PeerLink implements AutoCloseable {
         if (message.kind() == PeerServer.DONE) {
             answer.complete(message.content());
         } else {
-            answer.completeExceptionally(
-                    new PeerException(
-                            Reason.of(message.kind()),
-                            new String(message.content(), StandardCharsets.UTF_8)));
+            answer.completeExceptionally(new PeerException(
+                    Reason.of(message.kind()), new String(message.content(), StandardCharsets.UTF_8)));
         }
     }
 
@@ -195,10 +193,9 @@ public final class PeerLink implements AutoCloseable {
         PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
-            reason =
-                    connection == null
-                            ? notSent(why.toString())
-                            : new PeerException(Reason.LOST, "connection to " + name + " lost");
+            reason = connection == null
+                    ? notSent(why.toString())
+                    : new PeerException(Reason.LOST, "connection to " + name + " lost");
             if (state != State.CLOSED) {
                 state = isTriedAtOnce ? State.CONNECTING : State.FAILING;
                 whyFailing = why.toString();

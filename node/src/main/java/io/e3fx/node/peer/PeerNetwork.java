@@ -47,11 +47,7 @@ public final class PeerNetwork implements AutoCloseable {
      * @param faults the faults of outgoing calls
      * @param mostBytes of one answer
      */
-    public PeerNetwork(
-            Optional<MemberId> self,
-            Optional<PeerTls> tls,
-            Optional<Faults> faults,
-            int mostBytes) {
+    public PeerNetwork(Optional<MemberId> self, Optional<PeerTls> tls, Optional<Faults> faults, int mostBytes) {
         this.self = self;
         this.sockets = new PeerSockets(tls, mostBytes);
         this.faults = faults;
@@ -72,11 +68,10 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to a member; the caller closes the connection. */
     public PeerLink link(MemberId member) {
-        PeerLink link =
-                PeerLink.open(
-                        member.text(),
-                        () -> dial(member),
-                        () -> faults.flatMap(one -> one.on(Optional.of(member), Direction.OUT)));
+        PeerLink link = PeerLink.open(
+                member.text(),
+                () -> dial(member),
+                () -> faults.flatMap(one -> one.on(Optional.of(member), Direction.OUT)));
         links.computeIfAbsent(member, _ -> ConcurrentHashMap.newKeySet()).add(link);
         if (isClosed) {
             link.close();
@@ -131,8 +126,7 @@ public final class PeerNetwork implements AutoCloseable {
             try {
                 for (InetAddress address : InetAddress.getAllByName(url.host())) {
                     try {
-                        return sockets.connect(
-                                url, new InetSocketAddress(address, url.port()), self);
+                        return sockets.connect(url, new InetSocketAddress(address, url.port()), self);
                     } catch (IOException e) {
                         failure = e;
                     }

@@ -98,18 +98,12 @@ public final class PeerServer implements AutoCloseable {
             } catch (IOException e) {
                 close();
                 throw new IOException(
-                        "cannot listen on "
-                                + address.getHostString()
-                                + ":"
-                                + address.getPort()
-                                + ": "
-                                + e.getMessage(),
+                        "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + e.getMessage(),
                         e);
             }
         }
         for (ServerSocketChannel channel : listening) {
-            accepting.add(
-                    Thread.ofPlatform().daemon().name("peer-port").start(() -> accept(channel)));
+            accepting.add(Thread.ofPlatform().daemon().name("peer-port").start(() -> accept(channel)));
         }
     }
 
@@ -160,12 +154,10 @@ public final class PeerServer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        var _ =
-                answer.whenComplete((content, failure) ->
-                        wire.send(
-                                failure == null
-                                        ? new PeerConnection.Message(DONE, message.call(), content)
-                                        : refusal(message.call(), failure)));
+        var _ = answer.whenComplete((content, failure) -> wire.send(
+                failure == null
+                        ? new PeerConnection.Message(DONE, message.call(), content)
+                        : refusal(message.call(), failure)));
     }
 
     private static PeerConnection.Message refusal(long call, Throwable failure) {
@@ -174,13 +166,9 @@ public final class PeerServer implements AutoCloseable {
             cause = cause.getCause();
         }
         PeerException told =
-                cause instanceof PeerException known
-                        ? known
-                        : new PeerException(Reason.FAILED, cause.toString());
+                cause instanceof PeerException known ? known : new PeerException(Reason.FAILED, cause.toString());
         return new PeerConnection.Message(
-                told.reason().code(),
-                call,
-                String.valueOf(told.getMessage()).getBytes(StandardCharsets.UTF_8));
+                told.reason().code(), call, String.valueOf(told.getMessage()).getBytes(StandardCharsets.UTF_8));
     }
 
     private void end(SocketChannel connection) {

@@ -78,8 +78,7 @@ final class PeerSockets {
      * @param self this member; empty for a process that is no member yet
      * @throws IOException when that did not work in time
      */
-    PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self)
-            throws IOException {
+    PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             prepare(channel);
@@ -88,11 +87,10 @@ final class PeerSockets {
             plain.setSoTimeout((int) PATIENCE.toMillis());
             Socket socket = tls.isPresent() ? connecting(tls.get(), plain, url) : plain;
             socket.getOutputStream()
-                    .write(
-                            ByteBuffer.allocate(2 * Long.BYTES)
-                                    .putLong(GREETING)
-                                    .putLong(self.map(MemberId::value).orElse(NOBODY))
-                                    .array());
+                    .write(ByteBuffer.allocate(2 * Long.BYTES)
+                            .putLong(GREETING)
+                            .putLong(self.map(MemberId::value).orElse(NOBODY))
+                            .array());
             expectGreeting(new DataInputStream(socket.getInputStream()));
             plain.setSoTimeout(0);
             return new PeerConnection(socket, channel, mostBytes);
@@ -156,11 +154,8 @@ final class PeerSockets {
         return socket;
     }
 
-    private SSLSocket secured(PeerTls speaking, Socket plain, @Nullable String host, int port)
-            throws IOException {
-        SSLSocket socket =
-                (SSLSocket)
-                        context(speaking).getSocketFactory().createSocket(plain, host, port, true);
+    private SSLSocket secured(PeerTls speaking, Socket plain, @Nullable String host, int port) throws IOException {
+        SSLSocket socket = (SSLSocket) context(speaking).getSocketFactory().createSocket(plain, host, port, true);
         socket.setEnabledProtocols(speaking.protocols().toArray(String[]::new));
         socket.setEnabledCipherSuites(speaking.cipherSuites().toArray(String[]::new));
         return socket;

@@ -82,8 +82,7 @@ final class GroupCommit implements AutoCloseable {
             if (closed) {
                 return refused("etcdserver: server stopped");
             }
-            if (queue.size() >= limits.waitingCommands()
-                    || queuedBytes + waiting.bytes > limits.waitingBytes()) {
+            if (queue.size() >= limits.waitingCommands() || queuedBytes + waiting.bytes > limits.waitingBytes()) {
                 return refused("etcdserver: too many requests");
             }
             queue.add(waiting);
@@ -98,9 +97,7 @@ final class GroupCommit implements AutoCloseable {
     /** Answers the commands of a batch of this member; to be called on the apply thread. */
     void applied(Batch batch, List<?> outcomes, Applied applied) {
         Flight current = flight;
-        if (current == null
-                || !batch.origin().equals(origin)
-                || batch.sequence() != current.sequence) {
+        if (current == null || !batch.origin().equals(origin) || batch.sequence() != current.sequence) {
             return;
         }
         if (!outcomes.isEmpty()) {
@@ -129,10 +126,9 @@ final class GroupCommit implements AutoCloseable {
     /** How many commands are not answered yet. */
     long pending() {
         Flight current = flight;
-        long flying =
-                current == null
-                        ? 0
-                        : current.waiting.stream().filter(one -> !one.result.isDone()).count();
+        long flying = current == null
+                ? 0
+                : current.waiting.stream().filter(one -> !one.result.isDone()).count();
         lock.lock();
         try {
             return queue.size() + flying;
@@ -159,8 +155,7 @@ final class GroupCommit implements AutoCloseable {
             lock.unlock();
         }
         worker.interrupt();
-        left.forEach(
-                waiting -> fail(waiting, new NotCommittedException("etcdserver: server stopped")));
+        left.forEach(waiting -> fail(waiting, new NotCommittedException("etcdserver: server stopped")));
     }
 
     private void run() {
@@ -186,8 +181,7 @@ final class GroupCommit implements AutoCloseable {
                 }
                 arrived.await();
             }
-            List<Waiting<?>> batch =
-                    new ArrayList<>(Math.min(queue.size(), limits.batchCommands()));
+            List<Waiting<?>> batch = new ArrayList<>(Math.min(queue.size(), limits.batchCommands()));
             long bytes = 0;
             while (!queue.isEmpty() && batch.size() < limits.batchCommands()) {
                 bytes += queue.peek().bytes;
@@ -233,14 +227,10 @@ final class GroupCommit implements AutoCloseable {
 
     /** Sends the batch until the time of its oldest command is over; false when no member can have taken it by then. */
     private boolean bring(Flight next) throws InterruptedException {
-        byte[] bytes =
-                BatchCodec.encode(
-                        new Batch(
-                                origin,
-                                next.sequence,
-                                next.waiting.stream()
-                                        .<Command<?>>map(one -> one.command)
-                                        .toList()));
+        byte[] bytes = BatchCodec.encode(new Batch(
+                origin,
+                next.sequence,
+                next.waiting.stream().<Command<?>>map(one -> one.command).toList()));
         long deadline = next.waiting.getFirst().deadlineNanos;
         boolean maybeTaken = false;
         while (!next.landed.isDone()) {
@@ -256,8 +246,7 @@ final class GroupCommit implements AutoCloseable {
     }
 
     /** Sends the batch once; true when a member may have taken it. Returns early when it has landed. */
-    private boolean attempt(Flight current, byte[] bytes, long deadline)
-            throws InterruptedException {
+    private boolean attempt(Flight current, byte[] bytes, long deadline) throws InterruptedException {
         boolean maybeTaken = true;
         try {
             CompletableFuture.anyOf(current.landed, sender.send(bytes))

@@ -33,9 +33,8 @@ public record InitialSnapshot(Path file) {
     public void restore(RaftSettings settings) throws IOException {
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
-        boolean isEmpty =
-                snapshots.newestEntry().equals(TermIndex.INITIAL_VALUE)
-                        && LogFiles.in(storage.log()).all().isEmpty();
+        boolean isEmpty = snapshots.newestEntry().equals(TermIndex.INITIAL_VALUE)
+                && LogFiles.in(storage.log()).all().isEmpty();
         if (settings.self().entry() != Entry.FOUNDED || !isEmpty) {
             return;
         }
@@ -46,12 +45,7 @@ public record InitialSnapshot(Path file) {
         } catch (NoSuchFileException _) {
             throw new FileNotFoundException("there is no --initial-snapshot " + file);
         } catch (CorruptDataException e) {
-            throw new IOException(
-                    "--initial-snapshot "
-                            + file
-                            + " cannot be read as a snapshot: "
-                            + e.getMessage(),
-                    e);
+            throw new IOException("--initial-snapshot " + file + " cannot be read as a snapshot: " + e.getMessage(), e);
         }
     }
 }

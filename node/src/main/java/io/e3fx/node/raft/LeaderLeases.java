@@ -52,17 +52,12 @@ final class LeaderLeases implements LeaseTimes {
         return leader.get()
                 .map(members)
                 .map(question)
-                .orElseGet(() ->
-                        CompletableFuture.failedFuture(
-                                new NotCommittedException("there is no leader")))
+                .orElseGet(() -> CompletableFuture.failedFuture(new NotCommittedException("there is no leader")))
                 .exceptionallyComposeAsync(
-                        failure ->
-                                System.nanoTime() - endNanos < 0
-                                        ? ask(question, endNanos)
-                                        : CompletableFuture.failedFuture(
-                                                new NotCommittedException(
-                                                        "no leader tells about leases: "
-                                                                + failure.getMessage())),
+                        failure -> System.nanoTime() - endNanos < 0
+                                ? ask(question, endNanos)
+                                : CompletableFuture.failedFuture(new NotCommittedException(
+                                        "no leader tells about leases: " + failure.getMessage())),
                         later);
     }
 }

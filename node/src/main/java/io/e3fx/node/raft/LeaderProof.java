@@ -50,12 +50,9 @@ final class LeaderProof {
         round.heard(self, true);
         for (MemberId voter : voters.all()) {
             if (!voter.equals(self)) {
-                var _ =
-                        peers.term(voter)
-                                .whenComplete((answer, failure) ->
-                                        round.heard(
-                                                voter,
-                                                failure == null && agrees(voter, answer, term)));
+                var _ = peers.term(voter)
+                        .whenComplete((answer, failure) ->
+                                round.heard(voter, failure == null && agrees(voter, answer, term)));
             }
         }
         return round.result;

@@ -30,8 +30,7 @@ public final class NoJmx extends MBeanServerBuilder {
 
     /** Fails; Ratis notes that in its log, and goes on. */
     @Override
-    public MBeanServer newMBeanServer(
-            String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
+    public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
         throw new IllegalStateException("no beans while a member starts");
     }
 }

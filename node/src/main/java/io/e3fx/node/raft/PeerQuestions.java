@@ -37,9 +37,7 @@ public final class PeerQuestions {
      * @param tls empty when they speak no TLS
      */
     public PeerQuestions(Optional<PeerTls> tls) {
-        this.network =
-                new PeerNetwork(
-                        Optional.empty(), tls, Optional.empty(), PeerCalls.MOST_ANSWER_BYTES);
+        this.network = new PeerNetwork(Optional.empty(), tls, Optional.empty(), PeerCalls.MOST_ANSWER_BYTES);
     }
 
     /** A peer URL, and this member's introduction, if it makes one there. */
@@ -57,7 +55,8 @@ public final class PeerQuestions {
      * @return the answers; none from peers that are silent or speak other messages
      */
     public List<ClusterInfo> tell(Collection<MemberUrl> peers, Duration most) {
-        List<Call> calls = peers.stream().map(url -> new Call(url, Optional.empty())).toList();
+        List<Call> calls =
+                peers.stream().map(url -> new Call(url, Optional.empty())).toList();
         return ask(calls, PeerCalls.TELL, most, ClusterInfoCodec::decode);
     }
 
@@ -71,36 +70,31 @@ public final class PeerQuestions {
      * @return whether a leader says that this member was removed and has no vote any more
      * @throws IOException when the file cannot be read
      */
-    public boolean isRemoved(
-            RaftSettings.Self self, RaftSettings.Cluster cluster, Path peers, Duration most)
+    public boolean isRemoved(RaftSettings.Self self, RaftSettings.Cluster cluster, Path peers, Duration most)
             throws IOException {
-        Membership known =
-                new KnownMembers(cluster.founders(), peers, membership -> {}).membership();
+        Membership known = new KnownMembers(cluster.founders(), peers, membership -> {}).membership();
         List<Call> calls = new ArrayList<>();
         for (ClusterMember member : known.members()) {
-            Introduction introduction =
-                    new Introduction(known.clusterId(), self.member(), self.data(), member.id());
+            Introduction introduction = new Introduction(known.clusterId(), self.member(), self.data(), member.id());
             if (!member.id().equals(self.member())) {
-                member.peerUrls()
-                        .forEach(url -> calls.add(new Call(url, Optional.of(introduction))));
+                member.peerUrls().forEach(url -> calls.add(new Call(url, Optional.of(introduction))));
             }
         }
         return ask(calls, PeerCalls.INTRODUCE, most, View::of).stream()
                 .anyMatch(view ->
-                        view.verdict() == Verdict.REMOVED
-                                && view.votes().isWithout(self.member(), 0));
+                        view.verdict() == Verdict.REMOVED && view.votes().isWithout(self.member(), 0));
     }
 
     private <T> List<T> ask(List<Call> calls, int kind, Duration most, Function<byte[], T> decode) {
-        List<PeerLink> links = calls.stream().map(call -> network.link(call.url())).toList();
+        List<PeerLink> links =
+                calls.stream().map(call -> network.link(call.url())).toList();
         try {
             List<CompletableFuture<Optional<T>>> answers = new ArrayList<>();
             for (int i = 0; i < calls.size(); i++) {
-                answers.add(
-                        links.get(i)
-                                .call(kind, calls.get(i).request(), most)
-                                .thenApply(bytes -> decoded(decode, bytes))
-                                .exceptionally(_ -> Optional.empty()));
+                answers.add(links.get(i)
+                        .call(kind, calls.get(i).request(), most)
+                        .thenApply(bytes -> decoded(decode, bytes))
+                        .exceptionally(_ -> Optional.empty()));
             }
             return answers.stream().flatMap(answer -> answer.join().stream()).toList();
         } finally {

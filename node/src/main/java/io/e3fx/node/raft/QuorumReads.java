@@ -73,23 +73,19 @@ final class QuorumReads implements LeaderProof.Peers {
 
     /** See {@link io.e3fx.node.machine.Consensus#readBarrier}. */
     CompletableFuture<Applied> await() {
-        return barriers.ask()
-                .exceptionallyCompose(failure -> {
-                    log.debug("a read goes through the log", failure);
-                    return parts.throughLog().get();
-                });
+        return barriers.ask().exceptionallyCompose(failure -> {
+            log.debug("a read goes through the log", failure);
+            return parts.throughLog().get();
+        });
     }
 
     private CompletableFuture<Applied> byLeadersIndex() {
         long end = System.nanoTime() + quick.toNanos();
         return leadersIndex()
                 .orTimeout(quick.toNanos(), TimeUnit.NANOSECONDS)
-                .thenCompose(index ->
-                        parts.machine()
-                                .appliedUpTo(index)
-                                .orTimeout(
-                                        Math.max(0, end - System.nanoTime()),
-                                        TimeUnit.NANOSECONDS));
+                .thenCompose(index -> parts.machine()
+                        .appliedUpTo(index)
+                        .orTimeout(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
     }
 
     private CompletableFuture<Long> leadersIndex() {
@@ -98,9 +94,7 @@ final class QuorumReads implements LeaderProof.Peers {
             return CompletableFuture.failedFuture(new NotCommittedException("there is no leader"));
         }
         MemberId id = leader.get();
-        return id.equals(self.member())
-                ? readIndex()
-                : parts.links().readIndex(id, introduction(id), quick);
+        return id.equals(self.member()) ? readIndex() : parts.links().readIndex(id, introduction(id), quick);
     }
 
     /** Answers a member that follows this one; see {@link PeerCallHandler.Leader#readIndex}. */
@@ -117,8 +111,7 @@ final class QuorumReads implements LeaderProof.Peers {
         // First the term: the voters then tell whether there is a leader of a later one.
         long term = parts.control().term();
         if (!parts.control().leads()) {
-            return CompletableFuture.failedFuture(
-                    new NotCommittedException("this member does not lead"));
+            return CompletableFuture.failedFuture(new NotCommittedException("this member does not lead"));
         }
         long index = parts.control().committedIndex();
         return proof.confirm(term).thenApply(_ -> index);
@@ -128,10 +121,7 @@ final class QuorumReads implements LeaderProof.Peers {
     public CompletableFuture<Term> term(MemberId voter) {
         return questions
                 .computeIfAbsent(
-                        voter,
-                        _ ->
-                                new SharedCall<>(() ->
-                                        parts.links().term(voter, introduction(voter), quick)))
+                        voter, _ -> new SharedCall<>(() -> parts.links().term(voter, introduction(voter), quick)))
                 .ask();
     }
 

@@ -43,8 +43,7 @@ final class RaftAdministration implements Administration {
     private final Parts parts;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
-    private final Executor later =
-            CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    private final Executor later = CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
 
     /**
      * What the administration works with.
@@ -82,7 +81,8 @@ final class RaftAdministration implements Administration {
                         log.getLastCommittedIndex(),
                         parts.machine().applied().raftIndex(),
                         snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex()),
-                new RaftDetails.Proposals(parts.commits().pending(), parts.commits().failed()),
+                new RaftDetails.Proposals(
+                        parts.commits().pending(), parts.commits().failed()),
                 consensus.leaderChanges(),
                 leads ? parts.senders().followers(division.getRaftConf()) : List.of());
     }
@@ -96,15 +96,13 @@ final class RaftAdministration implements Administration {
     public CompletableFuture<Leadership> makeLeader(MemberId member) {
         long deadline = System.nanoTime() + parts.timing().request().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();
-        var _ =
-                askLeader(member)
-                        .whenComplete((done, failure) -> {
-                            if (failure == null) {
-                                awaitLeader(member, deadline, result);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+        var _ = askLeader(member).whenComplete((done, failure) -> {
+            if (failure == null) {
+                awaitLeader(member, deadline, result);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
         return result;
     }
 
@@ -124,25 +122,20 @@ final class RaftAdministration implements Administration {
 
     /** Waits until the other member leads. That it serves is known when a read barrier has passed through it. */
     private void awaitLeader(MemberId member, long deadline, CompletableFuture<Leadership> result) {
-        boolean isLeader = consensus.leadership().leader().filter(member::equals).isPresent();
+        boolean isLeader =
+                consensus.leadership().leader().filter(member::equals).isPresent();
         if (!isLeader && System.nanoTime() < deadline) {
             later.execute(() -> awaitLeader(member, deadline, result));
             return;
         }
-        var _ =
-                consensus
-                        .readBarrier()
-                        .whenComplete((applied, failure) -> {
-                            Leadership now = consensus.leadership();
-                            if (failure == null
-                                    && now.leader().filter(member::equals).isPresent()) {
-                                result.complete(now);
-                            } else {
-                                result.completeExceptionally(
-                                        new TimeoutException(
-                                                "member " + member + " is not seen to lead"));
-                            }
-                        });
+        var _ = consensus.readBarrier().whenComplete((applied, failure) -> {
+            Leadership now = consensus.leadership();
+            if (failure == null && now.leader().filter(member::equals).isPresent()) {
+                result.complete(now);
+            } else {
+                result.completeExceptionally(new TimeoutException("member " + member + " is not seen to lead"));
+            }
+        });
     }
 
     /**
@@ -160,8 +153,9 @@ final class RaftAdministration implements Administration {
             return CompletableFuture.completedFuture(null);
         }
         RaftDetails details = details();
-        List<RaftDetails.Follower> followers =
-                details.followers().stream().filter(one -> one.member().equals(member)).toList();
+        List<RaftDetails.Follower> followers = details.followers().stream()
+                .filter(one -> one.member().equals(member))
+                .toList();
         if (followers.isEmpty()) {
             return notPossible("there is no such voter: " + member);
         }
@@ -178,27 +172,23 @@ final class RaftAdministration implements Administration {
 
     /** Hands this member's leadership over to the one of these voters that answers and has most of the log. */
     CompletableFuture<Void> handOver(Set<MemberId> candidates) {
-        Comparator<RaftDetails.Follower> later =
-                Comparator.comparingLong(RaftDetails.Follower::matchIndex);
+        Comparator<RaftDetails.Follower> later = Comparator.comparingLong(RaftDetails.Follower::matchIndex);
         return details().followers().stream()
                 .filter(follower -> candidates.contains(follower.member()))
                 .filter(follower -> follower.sinceAnswer().compareTo(Duration.ofSeconds(1)) < 0)
                 .max(later)
                 .map(follower -> handOver(follower.member()))
-                .orElseGet(() ->
-                        CompletableFuture.failedFuture(
-                                new IllegalStateException("no other voter answers")));
+                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no other voter answers")));
     }
 
     private CompletableFuture<Void> transfer(RaftServer.Division division, RaftPeerId target) {
-        TransferLeadershipRequest request =
-                new TransferLeadershipRequest(
-                        clientId,
-                        division.getId(),
-                        division.getGroup().getGroupId(),
-                        callIds.incrementAndGet(),
-                        target,
-                        parts.timing().append().toMillis());
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                clientId,
+                division.getId(),
+                division.getGroup().getGroupId(),
+                callIds.incrementAndGet(),
+                target,
+                parts.timing().append().toMillis());
         try {
             return division.getRaftServer()
                     .transferLeadershipAsync(request)
@@ -209,8 +199,7 @@ final class RaftAdministration implements Administration {
     }
 
     /** On a busy machine Ratis may give up while the election is still under way. */
-    private static CompletableFuture<Void> transferred(
-            RaftServer.Division division, RaftClientReply reply) {
+    private static CompletableFuture<Void> transferred(RaftServer.Division division, RaftClientReply reply) {
         return reply.isSuccess() || !division.getInfo().isLeader()
                 ? CompletableFuture.completedFuture(null)
                 : notPossible(String.valueOf(reply.getException().getMessage()));

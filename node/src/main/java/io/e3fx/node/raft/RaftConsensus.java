@@ -109,13 +109,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             InstantSource clock,
             TerminationListener terminationListener)
             throws IOException {
-        this(
-                settings,
-                RaftLimits.of(settings.heap()),
-                listener,
-                measurements,
-                clock,
-                terminationListener);
+        this(settings, RaftLimits.of(settings.heap()), listener, measurements, clock, terminationListener);
     }
 
     RaftConsensus(
@@ -133,71 +127,49 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         ClusterId clusterId = founding.membership().clusterId();
         this.groupId = RaftGroupId.valueOf(new UUID(clusterId.value(), clusterId.value()));
         RaftSettings.Port port = settings.port();
-        this.network =
-                new PeerNetwork(
-                        Optional.of(self), port.tls(), port.faults(), PeerCalls.MOST_ANSWER_BYTES);
-        this.senders =
-                new LogSenders(
-                        network,
-                        new LogSenders.Pace(
-                                settings.timing().heartbeat(), limits.unansweredAppends()),
-                        measurements);
+        this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MOST_ANSWER_BYTES);
+        this.senders = new LogSenders(
+                network, new LogSenders.Pace(settings.timing().heartbeat(), limits.unansweredAppends()), measurements);
         this.links = new PeerLinks(clusterId, network, limits.attempt());
-        this.commits =
-                new GroupCommit(
-                        settings.self().origin(), this::send, limits, settings.timing().request());
+        this.commits = new GroupCommit(
+                settings.self().origin(), this::send, limits, settings.timing().request());
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
-        this.machine =
-                new ReplicatedState(
-                        founding,
-                        snapshots,
-                        new SnapshotSchedule(storage.snapshotEntries()),
-                        settings.heap(),
-                        listener,
-                        new Events(measurements, founding.membership()));
+        this.machine = new ReplicatedState(
+                founding,
+                snapshots,
+                new SnapshotSchedule(storage.snapshotEntries()),
+                settings.heap(),
+                listener,
+                new Events(measurements, founding.membership()));
         this.leaderWatch = new KnownLeader(clock);
-        this.administration =
-                new RaftAdministration(
-                        this,
-                        new RaftAdministration.Parts(
-                                machine, senders, links, commits, settings.timing()));
-        KnownMembers known =
-                new KnownMembers(
-                        settings.cluster().founders(), settings.storage().peers(), network::follow);
+        this.administration = new RaftAdministration(
+                this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
+        KnownMembers known = new KnownMembers(
+                settings.cluster().founders(), settings.storage().peers(), network::follow);
         RatisControl control =
                 new RatisControl(this::division, senders, settings.timing().append());
-        this.reads =
-                new QuorumReads(
-                        settings.self(),
-                        new QuorumReads.Parts(
-                                clusterId, known, control, links, machine, this::readThroughLog),
-                        settings.timing().question());
-        this.members =
-                new MembershipMonitor(
-                        settings,
-                        limits.members(),
-                        new MembershipMonitor.Parts(
-                                this, known, links, control, administration::handOver, clock),
-                        terminationListener);
+        this.reads = new QuorumReads(
+                settings.self(),
+                new QuorumReads.Parts(clusterId, known, control, links, machine, this::readThroughLog),
+                settings.timing().question());
+        this.members = new MembershipMonitor(
+                settings,
+                limits.members(),
+                new MembershipMonitor.Parts(this, known, links, control, administration::handOver, clock),
+                terminationListener);
         this.lessor = new Lessor(this, clock, System::nanoTime);
-        this.leases =
-                new LeaderLeases(
-                        control::leader,
-                        member -> member.equals(self) ? lessor : links.leases(member),
-                        settings.timing().request(),
-                        limits.retryPause());
+        this.leases = new LeaderLeases(
+                control::leader,
+                member -> member.equals(self) ? lessor : links.leases(member),
+                settings.timing().request(),
+                limits.retryPause());
         keepRatisFromEndingTheProcess();
         this.logFolder = storage.log();
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
         Parameters parameters = new Parameters();
-        PeerCallHandler.Parts behindPort =
-                new PeerCallHandler.Parts(
-                        clusterId,
-                        limits.entryBytes(),
-                        new TakingAsLeader(),
-                        members,
-                        measurements::appendReceived);
+        PeerCallHandler.Parts behindPort = new PeerCallHandler.Parts(
+                clusterId, limits.entryBytes(), new TakingAsLeader(), members, measurements::appendReceived);
         parameters.put(
                 PeerTransport.Parts.KEY,
                 new PeerTransport.Parts(
@@ -205,28 +177,26 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                         links,
                         senders,
                         members::candidacy,
-                        follower ->
-                                new PeerServer(
-                                        port.listen(),
-                                        port.tls(),
-                                        port.faults(),
-                                        limits.messageBytes(),
-                                        new PeerCallHandler(behindPort, follower))),
+                        follower -> new PeerServer(
+                                port.listen(),
+                                port.tls(),
+                                port.faults(),
+                                limits.messageBytes(),
+                                new PeerCallHandler(behindPort, follower))),
                 PeerTransport.Parts.class);
         RatisMeters.ofThisProcess().tell(self, measurements);
         RaftProperties properties = RatisProperties.of(settings, limits);
         if (FirstElection.isFirst(self, known.newest())) {
             FirstElection.standAtOnce(properties);
         }
-        this.server =
-                RaftServer.newBuilder()
-                        .setServerId(RatisPeers.peerId(self))
-                        .setGroup(RaftGroup.valueOf(groupId, firstPeers(settings, known.newest())))
-                        .setOption(RaftStorage.StartupOption.RECOVER)
-                        .setStateMachine(machine)
-                        .setProperties(properties)
-                        .setParameters(parameters)
-                        .build();
+        this.server = RaftServer.newBuilder()
+                .setServerId(RatisPeers.peerId(self))
+                .setGroup(RaftGroup.valueOf(groupId, firstPeers(settings, known.newest())))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setStateMachine(machine)
+                .setProperties(properties)
+                .setParameters(parameters)
+                .build();
     }
 
     /**
@@ -246,16 +216,14 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
      */
     private static List<RaftPeer> firstPeers(RaftSettings settings, ClusterInfo known) {
         MemberId self = settings.self().member();
-        List<ClusterMember> peers =
-                switch (settings.self().entry()) {
-                    case FOUNDED -> settings.cluster().founders().membership().members();
-                    case JOINED ->
-                            known.membership().members().stream()
-                                    .filter(member ->
-                                            member.id().equals(self)
-                                                    || known.voters().contains(member.id()))
-                                    .toList();
-                };
+        List<ClusterMember> peers = switch (settings.self().entry()) {
+            case FOUNDED -> settings.cluster().founders().membership().members();
+            case JOINED ->
+                known.membership().members().stream()
+                        .filter(member ->
+                                member.id().equals(self) || known.voters().contains(member.id()))
+                        .toList();
+        };
         return peers.stream().map(RatisPeers::peer).toList();
     }
 
@@ -273,8 +241,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 cause = cause.getCause();
             }
             Optional<String> damage = LogFiles.in(logFolder).damage();
-            throw new IOException(
-                    damage.orElse("this member cannot start: " + cause.getMessage()), e);
+            throw new IOException(damage.orElse("this member cannot start: " + cause.getMessage()), e);
         }
         commits.start();
         isRunning = true;
@@ -303,14 +270,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     @Override
     public Leadership leadership() {
         DivisionInfo info = division().getInfo();
-        Leadership.Role role =
-                switch (info.getCurrentRole()) {
-                    case LEADER -> Leadership.Role.LEADER;
-                    case CANDIDATE -> Leadership.Role.CANDIDATE;
-                    case FOLLOWER, LISTENER, UNRECOGNIZED -> Leadership.Role.FOLLOWER;
-                };
-        Optional<MemberId> leader =
-                Optional.ofNullable(info.getLeaderId()).flatMap(RatisPeers::memberId);
+        Leadership.Role role = switch (info.getCurrentRole()) {
+            case LEADER -> Leadership.Role.LEADER;
+            case CANDIDATE -> Leadership.Role.CANDIDATE;
+            case FOLLOWER, LISTENER, UNRECOGNIZED -> Leadership.Role.FOLLOWER;
+        };
+        Optional<MemberId> leader = Optional.ofNullable(info.getLeaderId()).flatMap(RatisPeers::memberId);
         return new Leadership(role, leader, leaderWatch.since(leader), info.getCurrentTerm());
     }
 
@@ -336,30 +301,26 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
         return RatisPeers.memberId(leader)
                 .map(id -> links.propose(id, batch))
-                .orElseGet(() ->
-                        CompletableFuture.failedFuture(
-                                new NotCommittedException("the leader is no member")));
+                .orElseGet(() -> CompletableFuture.failedFuture(new NotCommittedException("the leader is no member")));
     }
 
     /** Puts a batch into the log, if this member leads. */
     private CompletableFuture<Void> takeAsLeader(byte[] batch) {
         if (!division().getInfo().isLeader()) {
-            return CompletableFuture.failedFuture(
-                    new NotCommittedException("this member does not lead"));
+            return CompletableFuture.failedFuture(new NotCommittedException("this member does not lead"));
         }
         return submit(UnsafeByteOperations.unsafeWrap(batch));
     }
 
     private CompletableFuture<Void> submit(ByteString content) {
-        RaftClientRequest request =
-                RaftClientRequest.newBuilder()
-                        .setClientId(clientId)
-                        .setServerId(server.getId())
-                        .setGroupId(groupId)
-                        .setCallId(callIds.incrementAndGet())
-                        .setMessage(Message.valueOf(content))
-                        .setType(RaftClientRequest.writeRequestType())
-                        .build();
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(clientId)
+                .setServerId(server.getId())
+                .setGroupId(groupId)
+                .setCallId(callIds.incrementAndGet())
+                .setMessage(Message.valueOf(content))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
         try {
             // The division in this process takes requests itself; on the way through the server
             // each would change threads.
@@ -376,13 +337,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
         // "Not leader" does not mean that: a deposed leader answers so for entries in its log,
         // which the next leader may commit.
-        boolean surelyNot =
-                reply.getException() instanceof LeaderNotReadyException
-                        || reply.getException() instanceof LeaderSteppingDownException;
+        boolean surelyNot = reply.getException() instanceof LeaderNotReadyException
+                || reply.getException() instanceof LeaderSteppingDownException;
         return CompletableFuture.failedFuture(
                 surelyNot
-                        ? new NotCommittedException(
-                                "this member does not lead yet, or is just handing over")
+                        ? new NotCommittedException("this member does not lead yet, or is just handing over")
                         : new IOException("the log did not take the batch", reply.getException()));
     }
 
@@ -487,8 +446,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         public void stopped() {
             if (isRunning) {
                 terminationListener.failed(
-                        "Ratis has stopped by itself",
-                        new IllegalStateException("the log or the state failed"));
+                        "Ratis has stopped by itself", new IllegalStateException("the log or the state failed"));
             }
         }
 

@@ -80,8 +80,7 @@ public final class RatisMeters extends MetricRegistries {
     }
 
     @Override
-    public void addReporterRegistration(
-            Consumer<RatisMetricRegistry> start, Consumer<RatisMetricRegistry> stop) {
+    public void addReporterRegistration(Consumer<RatisMetricRegistry> start, Consumer<RatisMetricRegistry> stop) {
         // Nothing is reported by Ratis itself.
     }
 
@@ -140,9 +139,7 @@ public final class RatisMeters extends MetricRegistries {
 
         @Override
         public Timekeeper timer(String name) {
-            return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
-                    ? this::stopwatch
-                    : NOT_TIMED;
+            return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME) ? this::stopwatch : NOT_TIMED;
         }
 
         private Timekeeper.Context stopwatch() {

@@ -47,17 +47,15 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicatedState extends BaseStateMachine {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedState.class);
-    private static final CompletableFuture<Message> NOTHING =
-            CompletableFuture.completedFuture(Message.EMPTY);
+    private static final CompletableFuture<Message> NOTHING = CompletableFuture.completedFuture(Message.EMPTY);
 
     private final SnapshotFiles snapshots;
     private final SnapshotSchedule schedule;
     private final Heap heap;
     private final StateListener listener;
     private final Observer observer;
-    private final ExecutorService snapshotWriter =
-            Executors.newSingleThreadExecutor(
-                    Thread.ofPlatform().daemon().name("snapshot-writer").factory());
+    private final ExecutorService snapshotWriter = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("snapshot-writer").factory());
     private final AtomicBoolean writing = new AtomicBoolean();
     private final AtomicLong finishedIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
@@ -118,8 +116,7 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     @Override
-    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
-            throws IOException {
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
         getLifeCycle().startAndTransition(this::loadSnapshot);
     }
@@ -214,9 +211,7 @@ final class ReplicatedState extends BaseStateMachine {
         heap.checkFor(transition.next().bytes());
         applied = new Applied(transition.next(), raftIndex, raftTerm);
         listener.changed(
-                applied,
-                StateListener.Changes.of(
-                        batch.commands(), transition.outcomes(), transition.applied()));
+                applied, StateListener.Changes.of(batch.commands(), transition.outcomes(), transition.applied()));
         observer.batchApplied(batch, transition.outcomes(), applied);
         waits.reached(applied);
     }
@@ -245,8 +240,7 @@ final class ReplicatedState extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
-        observer.leaderChanged(
-                Optional.ofNullable(leader).flatMap(peer -> MemberId.parse(peer.toString())));
+        observer.leaderChanged(Optional.ofNullable(leader).flatMap(peer -> MemberId.parse(peer.toString())));
     }
 
     @Override

@@ -72,14 +72,12 @@ final class SharedCall<T> {
     }
 
     /** Ends a round with its answer, and returns the next round. */
-    private @Nullable CompletableFuture<T> finish(
-            CompletableFuture<T> round, CompletableFuture<T> answer) {
+    private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> answer) {
         // First the answer: a caller that asks again at once then joins the next round.
         if (answer.state() == Future.State.SUCCESS) {
             round.complete(answer.resultNow());
         } else {
-            round.completeExceptionally(
-                    answer.isCancelled() ? new CancellationException() : answer.exceptionNow());
+            round.completeExceptionally(answer.isCancelled() ? new CancellationException() : answer.exceptionNow());
         }
         synchronized (this) {
             running = next;

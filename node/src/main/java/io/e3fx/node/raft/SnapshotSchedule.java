@@ -40,8 +40,7 @@ final class SnapshotSchedule {
 
     /** Whether a snapshot is due before this member stops, so that the next start has less to do. */
     boolean isDueAtTheEnd(long snapshotBytes) {
-        return changes >= MIN_CHANGES_AT_THE_END
-                && bytes > snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
+        return changes >= MIN_CHANGES_AT_THE_END && bytes > snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
     }
 
     /** Notes that a snapshot with all that was applied is there, or is being written. */

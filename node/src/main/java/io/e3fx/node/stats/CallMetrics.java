@@ -12,20 +12,18 @@ public final class CallMetrics {
     private final Counter sent;
 
     CallMetrics(PrometheusRegistry registry) {
-        started =
-                Counter.builder()
-                        .name("grpc_server_started")
-                        .help("Calls that began, over gRPC and its JSON gateway.")
-                        .labelNames("grpc_type", "grpc_service", "grpc_method")
-                        .withoutExemplars()
-                        .register(registry);
-        handled =
-                Counter.builder()
-                        .name("grpc_server_handled")
-                        .help("Calls that ended, by their status.")
-                        .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
-                        .withoutExemplars()
-                        .register(registry);
+        started = Counter.builder()
+                .name("grpc_server_started")
+                .help("Calls that began, over gRPC and its JSON gateway.")
+                .labelNames("grpc_type", "grpc_service", "grpc_method")
+                .withoutExemplars()
+                .register(registry);
+        handled = Counter.builder()
+                .name("grpc_server_handled")
+                .help("Calls that ended, by their status.")
+                .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
+                .withoutExemplars()
+                .register(registry);
         received = bytes("etcd_network_client_grpc_received_bytes", "from", registry);
         sent = bytes("etcd_network_client_grpc_sent_bytes", "to", registry);
     }

@@ -54,12 +54,7 @@ public final class FollowerStats {
      * @param minimum the shortest; 2^63 before the first, as etcd has it
      * @param maximum the longest
      */
-    public record Latency(
-            double current,
-            double average,
-            double standardDeviation,
-            double minimum,
-            double maximum) {}
+    public record Latency(double current, double average, double standardDeviation, double minimum, double maximum) {}
 
     private static final class Counters {
         private long successes;

@@ -29,8 +29,7 @@ public final class HttpMetrics {
 
     private static final int STATUSES = 600;
     private static final int FIRST_FAILURE = 400;
-    private static final List<String> METHODS =
-            List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
+    private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
     private static final String OTHER_METHOD = "other";
 
     private final Histogram durations;
@@ -52,16 +51,14 @@ public final class HttpMetrics {
     }
 
     HttpMetrics(PrometheusRegistry registry) {
-        durations =
-                Histogram.builder()
-                        .name("e3fx_http_request_duration_seconds")
-                        .help(
-                                "Time from a request's head to the end of its answer, without watches.")
-                        .labelNames("endpoint", "method", "code")
-                        .classicOnly()
-                        .classicUpperBounds(SECONDS)
-                        .withoutExemplars()
-                        .register(registry);
+        durations = Histogram.builder()
+                .name("e3fx_http_request_duration_seconds")
+                .help("Time from a request's head to the end of its answer, without watches.")
+                .labelNames("endpoint", "method", "code")
+                .classicOnly()
+                .classicUpperBounds(SECONDS)
+                .withoutExemplars()
+                .register(registry);
         for (Endpoint endpoint : Endpoint.values()) {
             Map<String, Line> ofEndpoint = new TreeMap<>();
             Stream.concat(METHODS.stream(), Stream.of(OTHER_METHOD))
@@ -91,10 +88,9 @@ public final class HttpMetrics {
     /** Under etcd's names, from the same numbers: its requests are those about keys. */
     List<MetricSnapshot> asEtcd() {
         SortedMap<String, Long> received = new TreeMap<>();
-        CounterSnapshot.Builder failed =
-                CounterSnapshot.builder()
-                        .name("etcd_http_failed")
-                        .help("Requests about keys that failed, without watches.");
+        CounterSnapshot.Builder failed = CounterSnapshot.builder()
+                .name("etcd_http_failed")
+                .help("Requests about keys that failed, without watches.");
         SortedMap<String, Sum> succeeded = new TreeMap<>();
         for (HistogramDataPointSnapshot point : durations.collect().getDataPoints()) {
             Labels labels = point.getLabels();
@@ -104,11 +100,10 @@ public final class HttpMetrics {
             String method = labels.get("method");
             received.merge(method, point.getCount(), Long::sum);
             if (Integer.parseInt(labels.get("code")) >= FIRST_FAILURE) {
-                failed.dataPoint(
-                        CounterDataPointSnapshot.builder()
-                                .labels(Labels.of("method", method, "code", labels.get("code")))
-                                .value((double) point.getCount())
-                                .build());
+                failed.dataPoint(CounterDataPointSnapshot.builder()
+                        .labels(Labels.of("method", method, "code", labels.get("code")))
+                        .value((double) point.getCount())
+                        .build());
             } else {
                 succeeded.computeIfAbsent(method, _ -> new Sum()).add(point);
             }
@@ -117,24 +112,20 @@ public final class HttpMetrics {
     }
 
     private static MetricSnapshot received(SortedMap<String, Long> counts) {
-        CounterSnapshot.Builder received =
-                CounterSnapshot.builder()
-                        .name("etcd_http_received")
-                        .help("Requests about keys that were answered, without watches.");
-        counts.forEach((method, count) ->
-                received.dataPoint(
-                        CounterDataPointSnapshot.builder()
-                                .labels(Labels.of("method", method))
-                                .value(count)
-                                .build()));
+        CounterSnapshot.Builder received = CounterSnapshot.builder()
+                .name("etcd_http_received")
+                .help("Requests about keys that were answered, without watches.");
+        counts.forEach((method, count) -> received.dataPoint(CounterDataPointSnapshot.builder()
+                .labels(Labels.of("method", method))
+                .value(count)
+                .build()));
         return received.build();
     }
 
     private static MetricSnapshot succeeded(SortedMap<String, Sum> sums) {
-        HistogramSnapshot.Builder succeeded =
-                HistogramSnapshot.builder()
-                        .name("etcd_http_successful_duration_seconds")
-                        .help("Time of requests about keys that succeeded, without watches.");
+        HistogramSnapshot.Builder succeeded = HistogramSnapshot.builder()
+                .name("etcd_http_successful_duration_seconds")
+                .help("Time of requests about keys that succeeded, without watches.");
         sums.forEach((method, sum) -> succeeded.dataPoint(sum.point(Labels.of("method", method))));
         return succeeded.build();
     }
@@ -143,8 +134,7 @@ public final class HttpMetrics {
     private final class Line {
         private final Endpoint endpoint;
         private final String method;
-        private final AtomicReferenceArray<DistributionDataPoint> byStatus =
-                new AtomicReferenceArray<>(STATUSES);
+        private final AtomicReferenceArray<DistributionDataPoint> byStatus = new AtomicReferenceArray<>(STATUSES);
 
         Line(Endpoint endpoint, String method) {
             this.endpoint = endpoint;
@@ -156,8 +146,7 @@ public final class HttpMetrics {
             if (known != null) {
                 return known;
             }
-            DistributionDataPoint point =
-                    durations.labelValues(endpoint.label(), method, Integer.toString(status));
+            DistributionDataPoint point = durations.labelValues(endpoint.label(), method, Integer.toString(status));
             byStatus.set(status, point);
             return point;
         }
@@ -178,8 +167,7 @@ public final class HttpMetrics {
 
         HistogramDataPointSnapshot point(Labels labels) {
             return HistogramDataPointSnapshot.builder()
-                    .classicHistogramBuckets(
-                            ClassicHistogramBuckets.of(Buckets.withInfinity(SECONDS), counts))
+                    .classicHistogramBuckets(ClassicHistogramBuckets.of(Buckets.withInfinity(SECONDS), counts))
                     .sum(seconds)
                     .labels(labels)
                     .build();

@@ -10,11 +10,9 @@ import java.time.InstantSource;
  * @param followers what it learned of its followers
  * @param metrics what is measured for Prometheus
  */
-public record MemberCounters(
-        SelfStats self, ReadCounts reads, FollowerStats followers, Metrics metrics) {
+public record MemberCounters(SelfStats self, ReadCounts reads, FollowerStats followers, Metrics metrics) {
     /** Counters of a member whose clients have read {@code before} in its earlier lives. */
     public static MemberCounters startingAt(ReadCounts.Reading before, InstantSource clock) {
-        return new MemberCounters(
-                new SelfStats(clock), new ReadCounts(before), new FollowerStats(), new Metrics());
+        return new MemberCounters(new SelfStats(clock), new ReadCounts(before), new FollowerStats(), new Metrics());
     }
 }

@@ -39,12 +39,7 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      * @param failedProposals commands that failed, since the start
      */
     public record Raft(
-            Role role,
-            long raftTerm,
-            long leaderChanges,
-            Log log,
-            long pendingProposals,
-            long failedProposals) {}
+            Role role, long raftTerm, long leaderChanges, Log log, long pendingProposals, long failedProposals) {}
 
     /** The role of a member. */
     public enum Role {
@@ -78,12 +73,7 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      * @param operations the counts of operations
      */
     public record Store(
-            long etcdIndex,
-            long keys,
-            long bytes,
-            long historyBytes,
-            long watchers,
-            List<Operation> operations) {
+            long etcdIndex, long keys, long bytes, long historyBytes, long watchers, List<Operation> operations) {
         /** Keeps a copy. */
         public Store {
             operations = List.copyOf(operations);

@@ -46,14 +46,8 @@ final class MemberStatusMetrics {
                 "etcd_server_has_leader",
                 "1 when a leader is known.",
                 raft.role() == MemberStatus.Role.LEADERLESS ? 0 : 1);
-        gauge(
-                "etcd_server_is_leader",
-                "1 when this member leads.",
-                raft.role() == MemberStatus.Role.LEADER ? 1 : 0);
-        counter(
-                "etcd_server_leader_changes_seen",
-                "How often somebody became leader.",
-                raft.leaderChanges());
+        gauge("etcd_server_is_leader", "1 when this member leads.", raft.role() == MemberStatus.Role.LEADER ? 1 : 0);
+        counter("etcd_server_leader_changes_seen", "How often somebody became leader.", raft.leaderChanges());
         gauge("e3fx_raft_term", "The current term.", raft.raftTerm());
         gauge(
                 "etcd_server_proposals_pending",
@@ -71,7 +65,10 @@ final class MemberStatusMetrics {
                 "etcd_server_proposals_applied",
                 "The raftIndex of this member's state.",
                 raft.log().applied());
-        gauge("e3fx_raft_first_index", "The oldest entry of the log.", raft.log().first());
+        gauge(
+                "e3fx_raft_first_index",
+                "The oldest entry of the log.",
+                raft.log().first());
         gauge(
                 "e3fx_raft_flushed_index",
                 "The raftIndex up to which the log is on this member's disk.",
@@ -120,22 +117,12 @@ final class MemberStatusMetrics {
     }
 
     private void mvcc(MemberStatus.Mvcc mvcc) {
-        gauge(
-                "etcd_debugging_mvcc_current_revision",
-                "The newest revision of the v3 keys.",
-                mvcc.revision());
-        gauge(
-                "etcd_mvcc_db_total_size_in_bytes",
-                "What the v3 keys and their history take in memory.",
-                mvcc.bytes());
-        gauge(
-                "etcd_mvcc_db_total_size_in_use_in_bytes",
-                "The same: nothing of it is free.",
-                mvcc.bytes());
+        gauge("etcd_debugging_mvcc_current_revision", "The newest revision of the v3 keys.", mvcc.revision());
+        gauge("etcd_mvcc_db_total_size_in_bytes", "What the v3 keys and their history take in memory.", mvcc.bytes());
+        gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The same: nothing of it is free.", mvcc.bytes());
     }
 
-    private static List<MemberStatus.Operation> of(
-            MemberStatus.Store store, MemberStatus.Kind kind) {
+    private static List<MemberStatus.Operation> of(MemberStatus.Store store, MemberStatus.Kind kind) {
         return store.operations().stream().filter(one -> one.kind() == kind).toList();
     }
 
@@ -148,25 +135,22 @@ final class MemberStatusMetrics {
     }
 
     private void gauge(String name, String help, long value, Labels labels) {
-        all.add(
-                GaugeSnapshot.builder()
-                        .name(name)
-                        .help(help)
-                        .dataPoint(
-                                GaugeDataPointSnapshot.builder()
-                                        .labels(labels)
-                                        .value((double) value)
-                                        .build())
-                        .build());
+        all.add(GaugeSnapshot.builder()
+                .name(name)
+                .help(help)
+                .dataPoint(GaugeDataPointSnapshot.builder()
+                        .labels(labels)
+                        .value((double) value)
+                        .build())
+                .build());
     }
 
     private void counter(String name, String help, long value) {
-        all.add(
-                CounterSnapshot.builder()
-                        .name(name)
-                        .help(help)
-                        .dataPoint(point(Labels.EMPTY, value))
-                        .build());
+        all.add(CounterSnapshot.builder()
+                .name(name)
+                .help(help)
+                .dataPoint(point(Labels.EMPTY, value))
+                .build());
     }
 
     private void operations(
@@ -175,9 +159,7 @@ final class MemberStatusMetrics {
             List<MemberStatus.Operation> operations,
             ToLongFunction<MemberStatus.Operation> count) {
         CounterSnapshot.Builder counter = CounterSnapshot.builder().name(name).help(help);
-        operations.forEach(one ->
-                counter.dataPoint(
-                        point(Labels.of("action", one.action()), count.applyAsLong(one))));
+        operations.forEach(one -> counter.dataPoint(point(Labels.of("action", one.action()), count.applyAsLong(one))));
         all.add(counter.build());
     }
 

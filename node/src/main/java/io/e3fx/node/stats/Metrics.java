@@ -29,16 +29,14 @@ public final class Metrics {
     private final RuntimeMetrics runtime = new RuntimeMetrics();
     private final DistributionDataPoint logForced =
             disk("etcd_disk_wal_fsync_duration_seconds", "Time of forcing the log to the disk.");
-    private final DistributionDataPoint snapshotTaken =
-            disk(
-                    "etcd_debugging_snap_save_total_duration_seconds",
-                    "Time of writing a snapshot and forcing it to the disk.");
-    private final CounterDataPoint watchRequests =
-            Counter.builder()
-                    .name("etcd_debugging_store_watch_requests")
-                    .help("Watches that were asked for.")
-                    .withoutExemplars()
-                    .register(registry);
+    private final DistributionDataPoint snapshotTaken = disk(
+            "etcd_debugging_snap_save_total_duration_seconds",
+            "Time of writing a snapshot and forcing it to the disk.");
+    private final CounterDataPoint watchRequests = Counter.builder()
+            .name("etcd_debugging_store_watch_requests")
+            .help("Watches that were asked for.")
+            .withoutExemplars()
+            .register(registry);
 
     private DistributionDataPoint disk(String name, String help) {
         return Histogram.builder()

@@ -29,28 +29,23 @@ public final class PeerMetrics {
             CounterDataPoint failures) {}
 
     PeerMetrics(PrometheusRegistry registry) {
-        roundTrips =
-                Histogram.builder()
-                        .name("etcd_network_peer_round_trip_time_seconds")
-                        .help(
-                                "Time from sending entries or a heartbeat to a follower to its answer.")
-                        .labelNames("To")
-                        .classicOnly()
-                        .classicUpperBounds(SECONDS)
-                        .withoutExemplars()
-                        .register(registry);
-        sentBytes =
-                counter("etcd_network_peer_sent_bytes", "Bytes of entries sent.", "To")
-                        .register(registry);
-        receivedBytes =
-                counter("etcd_network_peer_received_bytes", "Bytes of entries received.", "From")
-                        .register(registry);
-        failures =
-                counter(
-                                "etcd_network_peer_sent_failures",
-                                "Entries and heartbeats that a follower did not answer.",
-                                "To")
-                        .register(registry);
+        roundTrips = Histogram.builder()
+                .name("etcd_network_peer_round_trip_time_seconds")
+                .help("Time from sending entries or a heartbeat to a follower to its answer.")
+                .labelNames("To")
+                .classicOnly()
+                .classicUpperBounds(SECONDS)
+                .withoutExemplars()
+                .register(registry);
+        sentBytes = counter("etcd_network_peer_sent_bytes", "Bytes of entries sent.", "To")
+                .register(registry);
+        receivedBytes = counter("etcd_network_peer_received_bytes", "Bytes of entries received.", "From")
+                .register(registry);
+        failures = counter(
+                        "etcd_network_peer_sent_failures",
+                        "Entries and heartbeats that a follower did not answer.",
+                        "To")
+                .register(registry);
     }
 
     private static Counter.Builder counter(String name, String help, String label) {

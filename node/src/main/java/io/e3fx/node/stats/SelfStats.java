@@ -47,11 +47,7 @@ public final class SelfStats {
     public Reading read() {
         Instant now = clock.instant();
         synchronized (lock) {
-            return new Reading(
-                    receivedAppends,
-                    recentlyReceived.rateAt(now),
-                    sentAppends,
-                    recentlySent.rateAt(now));
+            return new Reading(receivedAppends, recentlyReceived.rateAt(now), sentAppends, recentlySent.rateAt(now));
         }
     }
 
@@ -63,6 +59,5 @@ public final class SelfStats {
      * @param sentAppends append requests sent since the start
      * @param sending how fast they go
      */
-    public record Reading(
-            long receivedAppends, Traffic receiving, long sentAppends, Traffic sending) {}
+    public record Reading(long receivedAppends, Traffic receiving, long sentAppends, Traffic sending) {}
 }

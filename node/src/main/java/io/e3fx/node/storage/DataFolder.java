@@ -43,8 +43,7 @@ public final class DataFolder implements AutoCloseable {
     private final boolean isFirstStart;
     private final FileChannel lock;
 
-    private DataFolder(
-            Path member, Path log, Identity identity, boolean isFirstStart, FileChannel lock) {
+    private DataFolder(Path member, Path log, Identity identity, boolean isFirstStart, FileChannel lock) {
         this.member = member;
         this.log = log;
         this.identity = identity;
@@ -61,8 +60,7 @@ public final class DataFolder implements AutoCloseable {
      * @param now the time of the start
      * @throws IOException with one line for the user: in use, another member's, damaged, not writable
      */
-    public static DataFolder open(
-            Path dataDir, Optional<Path> walDir, IdentitySource source, Instant now)
+    public static DataFolder open(Path dataDir, Optional<Path> walDir, IdentitySource source, Instant now)
             throws IOException {
         Path member = dataDir.toAbsolutePath().resolve("member");
         Path log = walDir.map(Path::toAbsolutePath).orElseGet(() -> member.resolve("wal"));
@@ -73,8 +71,7 @@ public final class DataFolder implements AutoCloseable {
             lock = lock(member.resolve("lock"), dataDir);
             boolean isFirstStart = !Files.exists(member.resolve("identity"));
             Identity identity =
-                    identity(dataDir, log, member.resolve("identity"), source)
-                            .startedAt(now.toEpochMilli());
+                    identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
                 // Comes before the identity: a directory with an identity has a log, too, however
@@ -175,8 +172,7 @@ public final class DataFolder implements AutoCloseable {
     }
 
     private static FileChannel lock(Path file, Path dataDir) throws IOException {
-        FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable FileLock held;
         try {
             held = channel.tryLock();
@@ -198,25 +194,22 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    private static Identity identity(Path dataDir, Path log, Path file, IdentitySource source)
-            throws IOException {
+    private static Identity identity(Path dataDir, Path log, Path file, IdentitySource source) throws IOException {
         Optional<Identity> known = Identity.read(file);
         if (known.isEmpty()) {
             if (isOfEtcd(log, file.resolveSibling("snap"))) {
-                throw new IOException(
-                        "data directory "
-                                + dataDir
-                                + " holds the files of etcd itself, which this program does not read; start with an empty directory"
-                                + " and copy the keys from the running etcd");
+                throw new IOException("data directory "
+                        + dataDir
+                        + " holds the files of etcd itself, which this program does not read; start with an empty directory"
+                        + " and copy the keys from the running etcd");
             }
             if (LogOwner.holdsData(log)
                     || LogOwner.holdsData(file.resolveSibling("wal"))
                     || LogOwner.holdsData(file.resolveSibling("snap"))) {
-                throw new IOException(
-                        "data directory "
-                                + dataDir
-                                + " holds data but not whose they are (member/identity is missing); restore that file, or start"
-                                + " with an empty directory");
+                throw new IOException("data directory "
+                        + dataDir
+                        + " holds data but not whose they are (member/identity is missing); restore that file, or start"
+                        + " with an empty directory");
             }
             BootstrapResult result = source.identify();
             // Before the identity: with that the entrance is over.
@@ -225,23 +218,21 @@ public final class DataFolder implements AutoCloseable {
         }
         Identity identity = known.get();
         // A member that joined later may have the name of a founder; that founder's ID is no claim.
-        boolean isSiblings =
-                source.memberId()
-                        .filter(_ -> identity.joined().isEmpty())
-                        .filter(claimed -> !claimed.equals(identity.memberId()))
-                        .filter(claimed -> identity.founding().member(claimed).isPresent())
-                        .isPresent();
+        boolean isSiblings = source.memberId()
+                .filter(_ -> identity.joined().isEmpty())
+                .filter(claimed -> !claimed.equals(identity.memberId()))
+                .filter(claimed -> identity.founding().member(claimed).isPresent())
+                .isPresent();
         if (!identity.name().equals(source.name()) || isSiblings) {
-            throw new IOException(
-                    "data directory "
-                            + dataDir
-                            + " belongs to member "
-                            + identity.name()
-                            + " ("
-                            + identity.memberId()
-                            + "), not to "
-                            + source.name()
-                            + "; give each member a --data-dir of its own");
+            throw new IOException("data directory "
+                    + dataDir
+                    + " belongs to member "
+                    + identity.name()
+                    + " ("
+                    + identity.memberId()
+                    + "), not to "
+                    + source.name()
+                    + "; give each member a --data-dir of its own");
         }
         return identity;
     }
@@ -260,13 +251,12 @@ public final class DataFolder implements AutoCloseable {
 
     /** The failure and its file, in words for the user. */
     static String reason(FileSystemException e) {
-        String type =
-                switch (e) {
-                    case AccessDeniedException _ -> "permission denied";
-                    case FileAlreadyExistsException _ -> "not a directory";
-                    case NoSuchFileException _ -> "no such directory";
-                    default -> e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
-                };
+        String type = switch (e) {
+            case AccessDeniedException _ -> "permission denied";
+            case FileAlreadyExistsException _ -> "not a directory";
+            case NoSuchFileException _ -> "no such directory";
+            default -> e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
+        };
         return type + " (" + e.getFile() + ")";
     }
 }

@@ -28,18 +28,16 @@ public final class ForcedFile {
      * @param content its bytes
      */
     public static void write(Path half, Path target, Content content) throws IOException {
-        try (FileChannel file =
-                        FileChannel.open(
-                                half,
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.TRUNCATE_EXISTING,
-                                StandardOpenOption.WRITE);
+        try (FileChannel file = FileChannel.open(
+                        half,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE);
                 OutputStream out = Channels.newOutputStream(file)) {
             content.writeTo(out);
             file.force(true);
         }
-        Files.move(
-                half, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(half, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         force(target.resolveSibling("."));
     }
 
@@ -51,8 +49,7 @@ public final class ForcedFile {
         }
         // And it forces only what may be written.
         try (FileChannel channel =
-                FileChannel.open(
-                        target, isWindows ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+                FileChannel.open(target, isWindows ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

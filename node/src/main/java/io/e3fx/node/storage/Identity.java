@@ -32,17 +32,15 @@ import java.util.stream.Collectors;
  * @param incarnation how often the member was started, or the time of its start in milliseconds if that is more; it never
  *     falls, and tells the batches of an earlier life from those of this one
  */
-public record Identity(
-        String name, Founders founders, Optional<MemberId> joined, DataId data, long incarnation) {
+public record Identity(String name, Founders founders, Optional<MemberId> joined, DataId data, long incarnation) {
     private static final String FOUNDER = "founder.";
 
     public Identity {
         if (joined.isEmpty() && !founders.peerUrlsByName().containsKey(name)) {
-            throw new IllegalArgumentException(
-                    "member "
-                            + name
-                            + " is not among the founders "
-                            + founders.peerUrlsByName().keySet());
+            throw new IllegalArgumentException("member "
+                    + name
+                    + " is not among the founders "
+                    + founders.peerUrlsByName().keySet());
         }
     }
 
@@ -53,9 +51,8 @@ public record Identity(
 
     /** This member's ID. */
     public MemberId memberId() {
-        return joined.orElseGet(() ->
-                MemberId.founding(
-                        founders.peerUrlsByName().getOrDefault(name, List.of()), founders.token()));
+        return joined.orElseGet(
+                () -> MemberId.founding(founders.peerUrlsByName().getOrDefault(name, List.of()), founders.token()));
     }
 
     Identity startedAt(long nowMillis) {
@@ -83,15 +80,13 @@ public record Identity(
             }
             long incarnation = Long.parseLong(line(lines, "incarnation"));
             Optional<MemberId> joined =
-                    Optional.ofNullable(lines.getProperty("member"))
-                            .map(text -> valid(MemberId.parse(text), "member"));
-            return Optional.of(
-                    new Identity(
-                            line(lines, "name"),
-                            new Founders(line(lines, "token"), founders),
-                            joined,
-                            valid(DataId.parse(line(lines, "data")), "data"),
-                            incarnation));
+                    Optional.ofNullable(lines.getProperty("member")).map(text -> valid(MemberId.parse(text), "member"));
+            return Optional.of(new Identity(
+                    line(lines, "name"),
+                    new Founders(line(lines, "token"), founders),
+                    joined,
+                    valid(DataId.parse(line(lines, "data")), "data"),
+                    incarnation));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged: " + e.getMessage(), e);
         }
@@ -105,23 +100,15 @@ public record Identity(
         lines.put("data", data.text());
         joined.ifPresent(id -> lines.put("member", id.text()));
         founders.peerUrlsByName()
-                .forEach((founder, urls) ->
-                        lines.put(
-                                FOUNDER + founder,
-                                urls.stream()
-                                        .map(MemberUrl::text)
-                                        .collect(Collectors.joining(","))));
-        StringBuilder text =
-                new StringBuilder(
-                        "# Whose data this is. Written by the member; not to be edited.\n");
-        lines.forEach((key, value) ->
-                text.append(escaped(key, "=:#!"))
-                        .append('=')
-                        .append(escaped(value, ""))
-                        .append('\n'));
+                .forEach((founder, urls) -> lines.put(
+                        FOUNDER + founder, urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
+        StringBuilder text = new StringBuilder("# Whose data this is. Written by the member; not to be edited.\n");
+        lines.forEach((key, value) -> text.append(escaped(key, "=:#!"))
+                .append('=')
+                .append(escaped(value, ""))
+                .append('\n'));
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        ForcedFile.write(
-                file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
+        ForcedFile.write(file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
     }
 
     private static String line(Properties lines, String key) {
@@ -143,14 +130,13 @@ public record Identity(
     /** As {@link Properties#load} wants it: a name may hold any character. */
     private static String escaped(String text, String special) {
         StringBuilder escaped = new StringBuilder();
-        text.chars()
-                .forEach(c -> {
-                    if (c <= ' ' || c > '~' || c == '\\' || special.indexOf(c) >= 0) {
-                        escaped.append(String.format(Locale.ROOT, "\\u%04x", c));
-                    } else {
-                        escaped.append((char) c);
-                    }
-                });
+        text.chars().forEach(c -> {
+            if (c <= ' ' || c > '~' || c == '\\' || special.indexOf(c) >= 0) {
+                escaped.append(String.format(Locale.ROOT, "\\u%04x", c));
+            } else {
+                escaped.append((char) c);
+            }
+        });
         return escaped.toString();
     }
 }

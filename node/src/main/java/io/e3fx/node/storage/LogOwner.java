@@ -37,23 +37,21 @@ record LogOwner(Path log) {
         if (Files.exists(owner)) {
             String text = Files.readString(owner).strip();
             if (!DataId.parse(text).equals(Optional.of(identity.data()))) {
-                throw new IOException(
-                        "the log in "
-                                + log
-                                + " is not that of member "
-                                + identity.memberId()
-                                + " but of another data directory; give each member a --wal-dir of its own");
+                throw new IOException("the log in "
+                        + log
+                        + " is not that of member "
+                        + identity.memberId()
+                        + " but of another data directory; give each member a --wal-dir of its own");
             }
         } else if (holdsData(log)) {
             write(identity.data()); // From a time when nobody was noted.
         } else {
-            throw new IOException(
-                    "the log of member "
-                            + identity.memberId()
-                            + " is gone, and its votes with it: there is none in "
-                            + log
-                            + ". Without it the member must not come back: restore it, or remove the member and add it again with"
-                            + " an empty data directory");
+            throw new IOException("the log of member "
+                    + identity.memberId()
+                    + " is gone, and its votes with it: there is none in "
+                    + log
+                    + ". Without it the member must not come back: restore it, or remove the member and add it again with"
+                    + " an empty data directory");
         }
     }
 
@@ -64,9 +62,7 @@ record LogOwner(Path log) {
         }
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.anyMatch(entry ->
-                    !entry.endsWith("lost+found")
-                            && !entry.endsWith(OWNER)
-                            && !entry.endsWith(OWNER + ".tmp"));
+                    !entry.endsWith("lost+found") && !entry.endsWith(OWNER) && !entry.endsWith(OWNER + ".tmp"));
         }
     }
 }

@@ -39,11 +39,10 @@ public final class SecretFile {
         Path half = file.resolveSibling(file.getFileName() + ".tmp");
         Files.deleteIfExists(half);
         boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        try (FileChannel channel =
-                FileChannel.open(
-                        half,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        isPosix ? OWNER_ALONE : AS_THE_FOLDER)) {
+        try (FileChannel channel = FileChannel.open(
+                half,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                isPosix ? OWNER_ALONE : AS_THE_FOLDER)) {
             ByteBuffer text = ByteBuffer.wrap((secret + "\n").getBytes(US_ASCII));
             while (text.hasRemaining()) {
                 channel.write(text);

@@ -32,10 +32,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private final Consumer<String> refused;
 
     private CertificateCheck(
-            X509ExtendedTrustManager signed,
-            Optional<X509CRL> revoked,
-            AllowedName allowed,
-            Consumer<String> refused) {
+            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, AllowedName allowed, Consumer<String> refused) {
         this.signed = signed;
         this.revoked = revoked;
         this.allowed = allowed;
@@ -54,25 +51,21 @@ final class CertificateCheck extends X509ExtendedTrustManager {
      * @param refused hears why a certificate is refused
      * @throws IOException with one line for the user when the list of revoked certificates can't be read
      */
-    static CertificateCheck of(
-            Clients clients, X509ExtendedTrustManager signed, Consumer<String> refused)
+    static CertificateCheck of(Clients clients, X509ExtendedTrustManager signed, Consumer<String> refused)
             throws IOException {
-        Optional<X509CRL> revoked =
-                clients.revoked().isPresent()
-                        ? Optional.of(list(clients.revoked().get()))
-                        : Optional.empty();
+        Optional<X509CRL> revoked = clients.revoked().isPresent()
+                ? Optional.of(list(clients.revoked().get()))
+                : Optional.empty();
         return new CertificateCheck(signed, revoked, clients.allowed(), refused);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyType)
-            throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
         check(chain, () -> signed.checkClientTrusted(chain, keyType));
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyType, Socket socket)
-            throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String keyType, Socket socket) throws CertificateException {
         check(chain, () -> signed.checkClientTrusted(chain, keyType, socket));
     }
 
@@ -83,14 +76,12 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String keyType)
-            throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
         check(chain, () -> signed.checkServerTrusted(chain, keyType));
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String keyType, Socket socket)
-            throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String keyType, Socket socket) throws CertificateException {
         check(chain, () -> signed.checkServerTrusted(chain, keyType, socket));
     }
 
@@ -121,30 +112,25 @@ final class CertificateCheck extends X509ExtendedTrustManager {
                 // By the number alone, as etcd does: the list needn't be of the same authority.
                 if (revoked.get().getRevokedCertificate(certificate.getSerialNumber()) != null) {
                     throw new CertificateException(
-                            "certificate serial %x revoked"
-                                    .formatted(certificate.getSerialNumber()));
+                            "certificate serial %x revoked".formatted(certificate.getSerialNumber()));
                 }
             }
         }
-        boolean isAllowed =
-                switch (allowed) {
-                    case AllowedName.Any _ -> true;
-                    case AllowedName.Hostname(var names) -> isIssuedForAny(chain[0], names);
-                    case AllowedName.CommonName(var names) ->
-                            CommonName.of(chain[0])
-                                    .filter(name -> !name.isEmpty())
-                                    .filter(name ->
-                                            names.contains(name)
-                                                    || name.equals(String.join(",", names)))
-                                    .isPresent();
-                };
+        boolean isAllowed = switch (allowed) {
+            case AllowedName.Any _ -> true;
+            case AllowedName.Hostname(var names) -> isIssuedForAny(chain[0], names);
+            case AllowedName.CommonName(var names) ->
+                CommonName.of(chain[0])
+                        .filter(name -> !name.isEmpty())
+                        .filter(name -> names.contains(name) || name.equals(String.join(",", names)))
+                        .isPresent();
+        };
         if (!isAllowed) {
             throw new CertificateException("client certificate authentication failed");
         }
     }
 
-    private static boolean isIssuedForAny(X509Certificate certificate, List<String> names)
-            throws CertificateException {
+    private static boolean isIssuedForAny(X509Certificate certificate, List<String> names) throws CertificateException {
         for (String name : names) {
             if (!name.isEmpty() && CertificateName.isMadeOutTo(certificate, name)) {
                 return true;
@@ -156,9 +142,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private static X509CRL list(Path path) throws IOException {
         byte[] bytes = UserFile.read(path, MAX_BYTES);
         try {
-            return (X509CRL)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCRL(new ByteArrayInputStream(bytes));
+            return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(bytes));
         } catch (CRLException | CertificateException e) {
             throw new IOException("x509: malformed revocation list (" + path + ")", e);
         }

@@ -18,8 +18,7 @@ final class CertificateName {
      * Whether a name or IP address is among the alternative names in a certificate; {@code *.} in front stands for one label.
      * The common name doesn't count.
      */
-    static boolean isMadeOutTo(X509Certificate certificate, String host)
-            throws CertificateParsingException {
+    static boolean isMadeOutTo(X509Certificate certificate, String host) throws CertificateParsingException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null) {
             return false;

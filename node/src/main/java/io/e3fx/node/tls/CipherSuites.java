@@ -53,7 +53,6 @@ final class CipherSuites {
 
     private static boolean isModern(String suite) {
         return isOfTls13(suite)
-                || (suite.startsWith("TLS_ECDHE_")
-                        && (suite.contains("_GCM_") || suite.contains("_CHACHA20_")));
+                || (suite.startsWith("TLS_ECDHE_") && (suite.contains("_GCM_") || suite.contains("_CHACHA20_")));
     }
 }

@@ -20,9 +20,7 @@ final class KeyEncoding {
     };
 
     /** 1.2.840.10045.2.1; its parameters are the curve. */
-    private static final byte[] EC = {
-        OBJECT_ID, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1
-    };
+    private static final byte[] EC = {OBJECT_ID, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1};
 
     private KeyEncoding() {}
 
@@ -44,8 +42,7 @@ final class KeyEncoding {
     }
 
     private static byte[] pkcs8(byte[] algorithm, byte[] key) {
-        return element(
-                SEQUENCE, joined(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
+        return element(SEQUENCE, joined(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
     }
 
     private static byte[] element(int tag, byte[] content) {

@@ -21,10 +21,7 @@ public final class PeerTls {
 
     private PeerTls(TlsSettings files) throws IOException {
         this.files = files;
-        this.credentials =
-                new Reloaded<>(
-                        TlsCredentials.paths(files),
-                        () -> TlsCredentials.read(files, this::refused));
+        this.credentials = new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::refused));
         this.cipherSuites = CipherSuites.of(files);
     }
 

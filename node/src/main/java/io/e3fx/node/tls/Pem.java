@@ -85,9 +85,8 @@ final class Pem {
 
     private static X509Certificate certificate(Path path, Block block) throws IOException {
         try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(content(path, block)));
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(content(path, block)));
         } catch (CertificateException e) {
             throw wrong(path, "x509: malformed certificate");
         }
@@ -99,19 +98,17 @@ final class Pem {
         }
         byte[] pkcs8;
         try {
-            pkcs8 =
-                    switch (block.label()) {
-                        case "RSA PRIVATE KEY" -> KeyEncoding.ofRsa(content(path, block));
-                        case "EC PRIVATE KEY" -> KeyEncoding.ofEc(content(path, block));
-                        default -> content(path, block);
-                    };
+            pkcs8 = switch (block.label()) {
+                case "RSA PRIVATE KEY" -> KeyEncoding.ofRsa(content(path, block));
+                case "EC PRIVATE KEY" -> KeyEncoding.ofEc(content(path, block));
+                default -> content(path, block);
+            };
         } catch (IllegalArgumentException e) {
             throw wrong(path, "tls: failed to parse private key");
         }
         for (String algorithm : KEY_ALGORITHMS) {
             try {
-                return KeyFactory.getInstance(algorithm)
-                        .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             } catch (InvalidKeySpecException _) {
                 // Of another algorithm, or of none.
             } catch (NoSuchAlgorithmException e) {

@@ -48,12 +48,11 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         PrivateKey key = Pem.privateKey(files.key());
         try {
             if (!fits(key, chain.getFirst())) {
-                throw new IOException(
-                        "tls: private key does not match public key ("
-                                + files.key()
-                                + ", "
-                                + files.certificate()
-                                + ")");
+                throw new IOException("tls: private key does not match public key ("
+                        + files.key()
+                        + ", "
+                        + files.certificate()
+                        + ")");
             }
             return new TlsCredentials(keys(chain, key), trust(files.clients(), refused));
         } catch (GeneralSecurityException e) {
@@ -61,18 +60,16 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         }
     }
 
-    private static boolean fits(PrivateKey key, X509Certificate certificate)
-            throws GeneralSecurityException {
+    private static boolean fits(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
             return false;
         }
-        Signature signature =
-                Signature.getInstance(
-                        switch (key.getAlgorithm()) {
-                            case "RSA" -> "SHA256withRSA";
-                            case "EC" -> "SHA256withECDSA";
-                            default -> key.getAlgorithm();
-                        });
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "RSA" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> key.getAlgorithm();
+                });
         byte[] anything = {1};
         signature.initSign(key);
         signature.update(anything);
@@ -102,7 +99,8 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         KeyStore authorities = null;
         if (clients.trustedAuthorities().isPresent()) {
             authorities = emptyStore();
-            for (X509Certificate authority : Pem.certificates(clients.trustedAuthorities().get())) {
+            for (X509Certificate authority :
+                    Pem.certificates(clients.trustedAuthorities().get())) {
                 authorities.setCertificateEntry("authority " + authorities.size(), authority);
             }
         }

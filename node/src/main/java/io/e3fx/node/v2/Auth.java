@@ -15,11 +15,7 @@ import org.pcollections.TreePMap;
  * @param roles likewise, without the built-in root
  * @param bytes what users and roles take in memory, counted alike on all members
  */
-public record Auth(
-        Phase phase,
-        PSortedMap<String, V2User> users,
-        PSortedMap<String, V2Role> roles,
-        long bytes) {
+public record Auth(Phase phase, PSortedMap<String, V2User> users, PSortedMap<String, V2Role> roles, long bytes) {
     /** The users and roles of a new cluster. */
     public static final Auth UNTOUCHED = of(Phase.UNTOUCHED);
 
@@ -35,11 +31,7 @@ public record Auth(
 
     /** Makes one without users and roles. */
     public static Auth of(Phase phase) {
-        return new Auth(
-                phase,
-                TreePMap.empty(TextOrder.BY_UTF8_BYTES),
-                TreePMap.empty(TextOrder.BY_UTF8_BYTES),
-                0);
+        return new Auth(phase, TreePMap.empty(TextOrder.BY_UTF8_BYTES), TreePMap.empty(TextOrder.BY_UTF8_BYTES), 0);
     }
 
     /**
@@ -67,22 +59,17 @@ public record Auth(
 
     /** The role; root is always there. */
     public Optional<V2Role> role(String name) {
-        return name.equals(V2Role.ROOT.name())
-                ? Optional.of(V2Role.ROOT)
-                : Optional.ofNullable(roles.get(name));
+        return name.equals(V2Role.ROOT.name()) ? Optional.of(V2Role.ROOT) : Optional.ofNullable(roles.get(name));
     }
 
     /** All users whose names do not begin with {@code _}: like keys, those are hidden (they exist for all else). */
     public Stream<V2User> listedUsers() {
-        return users.values().stream()
-                .filter(user -> !isHidden(user.name()))
-                .map(V2User::withRootsRole);
+        return users.values().stream().filter(user -> !isHidden(user.name())).map(V2User::withRootsRole);
     }
 
     /** All roles, root among them, but for those whose names begin with {@code _}. */
     public Stream<V2Role> listedRoles() {
-        return roles.plus(V2Role.ROOT.name(), V2Role.ROOT).values().stream()
-                .filter(role -> !isHidden(role.name()));
+        return roles.plus(V2Role.ROOT.name(), V2Role.ROOT).values().stream().filter(role -> !isHidden(role.name()));
     }
 
     private static boolean isHidden(String name) {
@@ -110,15 +97,13 @@ public record Auth(
     /** With that user, in place of one of the same name. */
     public Auth with(V2User user) {
         long without = bytes - bytesOf(users.get(user.name()));
-        return new Auth(
-                phase, users.plus(user.name(), user), roles, without + AuthFootprint.of(user));
+        return new Auth(phase, users.plus(user.name(), user), roles, without + AuthFootprint.of(user));
     }
 
     /** With that role, in place of one of the same name. */
     public Auth with(V2Role role) {
         long without = bytes - bytesOf(roles.get(role.name()));
-        return new Auth(
-                phase, users, roles.plus(role.name(), role), without + AuthFootprint.of(role));
+        return new Auth(phase, users, roles.plus(role.name(), role), without + AuthFootprint.of(role));
     }
 
     Auth withoutUser(String name) {

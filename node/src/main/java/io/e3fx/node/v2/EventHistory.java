@@ -16,8 +16,7 @@ import org.pcollections.TreePMap;
  * @param etcdIndex the newest index
  * @param bytes what the events take in memory
  */
-public record EventHistory(
-        TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
+public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
      * As etcd's: every write, expiry and refresh of the whole keyspace counts (cases watch-cleared, watch-history-refresh).
      */
@@ -26,8 +25,7 @@ public record EventHistory(
     static final EventHistory EMPTY = new EventHistory(TreePMap.empty(), 1, 0, 0);
 
     /** A history as a snapshot holds it; its bytes are counted anew. */
-    public static EventHistory restored(
-            Collection<V2Event> events, long oldestIndex, long etcdIndex) {
+    public static EventHistory restored(Collection<V2Event> events, long oldestIndex, long etcdIndex) {
         TreeMap<Long, V2Event> byIndex = new TreeMap<>();
         long bytes = 0;
         for (V2Event event : events) {
@@ -39,11 +37,7 @@ public record EventHistory(
 
     EventHistory with(V2Event event) {
         long index = event.etcdIndex();
-        return new EventHistory(
-                        events.plus(index, event),
-                        oldestIndex,
-                        index,
-                        bytes + KeyFootprint.of(event))
+        return new EventHistory(events.plus(index, event), oldestIndex, index, bytes + KeyFootprint.of(event))
                 .from(index - CAPACITY + 1);
     }
 

@@ -12,8 +12,7 @@ import java.util.Iterator;
  */
 public record ExpiringKey(Instant at, KeyPath key) implements Comparable<ExpiringKey> {
     private static final Comparator<ExpiringKey> ORDER =
-            Comparator.comparing(ExpiringKey::at)
-                    .thenComparing(ExpiringKey::key, ExpiringKey::compareKeys);
+            Comparator.comparing(ExpiringKey::at).thenComparing(ExpiringKey::key, ExpiringKey::compareKeys);
 
     @Override
     public int compareTo(ExpiringKey other) {

@@ -33,10 +33,9 @@ public sealed interface KeyChange {
         private static boolean existsBelow(TreeNode top, KeyPath key, int depth) {
             TreeNode node = top;
             for (int i = depth; i < key.depth(); i++) {
-                TreeNode child =
-                        node instanceof TreeNode.Directory directory
-                                ? directory.children().get(key.names().get(i))
-                                : null;
+                TreeNode child = node instanceof TreeNode.Directory directory
+                        ? directory.children().get(key.names().get(i))
+                        : null;
                 if (child == null) {
                     return false;
                 }

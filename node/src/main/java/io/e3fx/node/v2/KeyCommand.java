@@ -46,10 +46,9 @@ public sealed interface KeyCommand {
             case CreateInOrder(var key, var content, var _) -> key.textLength() + content.valueBytes();
             case Update(var key, var content, var _) -> key.textLength() + content.valueBytes();
             case CompareAndSwap(var key, var condition, var content, var _) ->
-                    key.textLength() + condition.valueBytes() + content.valueBytes();
+                key.textLength() + condition.valueBytes() + content.valueBytes();
             case Delete(var key, var _) -> key.textLength();
-            case CompareAndDelete(var key, var condition) ->
-                    key.textLength() + condition.valueBytes();
+            case CompareAndDelete(var key, var condition) -> key.textLength() + condition.valueBytes();
         };
     }
 }

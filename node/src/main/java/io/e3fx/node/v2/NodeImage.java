@@ -25,35 +25,20 @@ public record NodeImage(
 
     /** The image of a node as it is at {@code now}. */
     public static NodeImage of(KeyPath key, TreeNode node, Instant now) {
-        Optional<Bytes> value =
-                node instanceof TreeNode.File file ? Optional.of(file.value()) : Optional.empty();
+        Optional<Bytes> value = node instanceof TreeNode.File file ? Optional.of(file.value()) : Optional.empty();
         boolean isDirectory = node instanceof TreeNode.Directory;
         long ttlSeconds = node.expiry().ttlSecondsAt(now);
         return new NodeImage(
-                key,
-                isDirectory,
-                value,
-                node.expiry(),
-                ttlSeconds,
-                node.modifiedIndex(),
-                node.createdIndex());
+                key, isDirectory, value, node.expiry(), ttlSeconds, node.modifiedIndex(), node.createdIndex());
     }
 
     /** The image of a node that was removed at {@code modifiedIndex}. */
     static NodeImage removed(KeyPath key, TreeNode node, long modifiedIndex) {
         boolean isDirectory = node instanceof TreeNode.Directory;
-        return new NodeImage(
-                key,
-                isDirectory,
-                Optional.empty(),
-                Expiry.NEVER,
-                0,
-                modifiedIndex,
-                node.createdIndex());
+        return new NodeImage(key, isDirectory, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, node.createdIndex());
     }
 
     NodeImage modifiedAt(long newModifiedIndex) {
-        return new NodeImage(
-                key, isDirectory, value, expiry, ttlSeconds, newModifiedIndex, createdIndex);
+        return new NodeImage(key, isDirectory, value, expiry, ttlSeconds, newModifiedIndex, createdIndex);
     }
 }

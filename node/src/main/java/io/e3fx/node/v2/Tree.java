@@ -17,13 +17,11 @@ final class Tree {
         TreeNode node = root;
         for (int i = 0; i < path.depth(); i++) {
             if (!(node instanceof Directory directory)) {
-                return new Lookup.Missing(
-                        StoreError.at(V2ErrorCode.NOT_A_DIRECTORY, path.first(i), etcdIndex));
+                return new Lookup.Missing(StoreError.at(V2ErrorCode.NOT_A_DIRECTORY, path.first(i), etcdIndex));
             }
             TreeNode child = directory.children().get(path.names().get(i));
             if (child == null) {
-                return new Lookup.Missing(
-                        StoreError.at(V2ErrorCode.KEY_NOT_FOUND, path.first(i + 1), etcdIndex));
+                return new Lookup.Missing(StoreError.at(V2ErrorCode.KEY_NOT_FOUND, path.first(i + 1), etcdIndex));
             }
             node = child;
         }
@@ -49,10 +47,7 @@ final class Tree {
         spine.add(root);
         for (int i = 0; i < path.depth() - 1; i++) {
             TreeNode child = directory.children().get(path.names().get(i));
-            directory =
-                    child instanceof Directory there
-                            ? there
-                            : Directory.empty(newIndex, Expiry.NEVER);
+            directory = child instanceof Directory there ? there : Directory.empty(newIndex, Expiry.NEVER);
             spine.add(directory);
         }
         return spine;

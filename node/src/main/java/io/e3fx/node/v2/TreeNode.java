@@ -19,8 +19,7 @@ public sealed interface TreeNode {
     long files();
 
     /** A key with a value, which may be empty. */
-    record File(Bytes value, long modifiedIndex, long createdIndex, Expiry expiry)
-            implements TreeNode {
+    record File(Bytes value, long modifiedIndex, long createdIndex, Expiry expiry) implements TreeNode {
         @Override
         public long bytes() {
             return KeyFootprint.NODE + value.length();
@@ -54,10 +53,7 @@ public sealed interface TreeNode {
 
         /** A directory with these children, which are counted one by one. */
         public static Directory of(
-                TreePMap<Bytes, TreeNode> children,
-                long modifiedIndex,
-                long createdIndex,
-                Expiry expiry) {
+                TreePMap<Bytes, TreeNode> children, long modifiedIndex, long createdIndex, Expiry expiry) {
             long bytes = KeyFootprint.NODE;
             long files = 0;
             for (Map.Entry<Bytes, TreeNode> child : children.entrySet()) {

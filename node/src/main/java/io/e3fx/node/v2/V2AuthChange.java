@@ -10,13 +10,13 @@ public sealed interface V2AuthChange {
         return switch (this) {
             case PutUser(var name, var _, var roles) -> name.length() + roles.textLength();
             case UpdateUser(var name, var _, var grant, var revoke) ->
-                    name.length() + TextList.textLength(grant) + TextList.textLength(revoke);
+                name.length() + TextList.textLength(grant) + TextList.textLength(revoke);
             case DeleteUser(var name) -> name.length();
             case CreateRole(var name, var permissions) -> name.length() + permissions.textLength();
             case UpdateRole(var name, var grant, var revoke) ->
-                    name.length()
-                            + grant.map(V2Permissions::textLength).orElse(0)
-                            + revoke.map(V2Permissions::textLength).orElse(0);
+                name.length()
+                        + grant.map(V2Permissions::textLength).orElse(0)
+                        + revoke.map(V2Permissions::textLength).orElse(0);
             case DeleteRole(var name) -> name.length();
             case Enable(), Disable() -> 0;
         };
@@ -27,12 +27,10 @@ public sealed interface V2AuthChange {
      *
      * @param password empty when none was sent or an empty one, which is refused for a new user
      */
-    record PutUser(String name, Optional<V2PasswordHash> password, TextList roles)
-            implements V2AuthChange {}
+    record PutUser(String name, Optional<V2PasswordHash> password, TextList roles) implements V2AuthChange {}
 
     /** Changes a user: first gives roles, then takes some. */
-    record UpdateUser(
-            String name, Optional<V2PasswordHash> password, List<String> grant, List<String> revoke)
+    record UpdateUser(String name, Optional<V2PasswordHash> password, List<String> grant, List<String> revoke)
             implements V2AuthChange {
         /** Keeps copies. */
         public UpdateUser {

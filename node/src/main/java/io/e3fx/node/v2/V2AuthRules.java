@@ -22,7 +22,7 @@ final class V2AuthRules {
             case V2AuthChange.UpdateUser update -> update(auth, update);
             case V2AuthChange.DeleteUser(String name) -> deleteUser(auth, name);
             case V2AuthChange.CreateRole(String name, V2Permissions permissions) ->
-                    create(auth, new V2Role(name, permissions));
+                create(auth, new V2Role(name, permissions));
             case V2AuthChange.UpdateRole update -> update(auth, update);
             case V2AuthChange.DeleteRole(String name) -> deleteRole(auth, name);
             case V2AuthChange.Enable() -> enable(auth);
@@ -33,20 +33,15 @@ final class V2AuthRules {
     private static Transition put(Auth auth, V2AuthChange.PutUser put) {
         Optional<V2User> there = auth.user(put.name());
         if (there.isPresent() && put.roles().isEmpty()) {
-            return update(
-                    auth,
-                    new V2AuthChange.UpdateUser(put.name(), put.password(), List.of(), List.of()));
+            return update(auth, new V2AuthChange.UpdateUser(put.name(), put.password(), List.of(), List.of()));
         }
         if (put.password().isEmpty()) {
             return refused(
                     auth,
-                    new AuthRefusal.Invalid(
-                            "auth: Cannot create user " + put.name() + " with an empty password"));
+                    new AuthRefusal.Invalid("auth: Cannot create user " + put.name() + " with an empty password"));
         }
         if (there.isPresent()) {
-            return refusedInWriting(
-                    auth,
-                    new AuthRefusal.Conflict("auth: User " + put.name() + " already exists."));
+            return refusedInWriting(auth, new AuthRefusal.Conflict("auth: User " + put.name() + " already exists."));
         }
         V2User user = new V2User(put.name(), put.password().get(), put.roles()).withRootsRole();
         return written(auth, auth.with(user), new AuthOutcome.UserCreated(user));
@@ -56,8 +51,7 @@ final class V2AuthRules {
         String name = update.name();
         Optional<V2User> there = auth.user(name);
         if (there.isEmpty()) {
-            return refused(
-                    auth, new AuthRefusal.Missing("auth: User " + name + " does not exist."));
+            return refused(auth, new AuthRefusal.Missing("auth: User " + name + " does not exist."));
         }
         V2User old = there.get();
         TreeSet<String> roles = new TreeSet<>(TextOrder.BY_UTF8_BYTES);
@@ -78,8 +72,7 @@ final class V2AuthRules {
             return refused(
                     auth,
                     new AuthRefusal.Invalid(
-                            "auth: User not updated. Use grant/revoke/password to update the"
-                                    + " user."));
+                            "auth: User not updated. Use grant/revoke/password to update the" + " user."));
         }
         return written(auth, auth.with(user), new AuthOutcome.UserUpdated(user));
     }
@@ -90,14 +83,10 @@ final class V2AuthRules {
 
     private static Transition deleteUser(Auth auth, String name) {
         if (auth.isEnabled() && name.equals(V2User.ROOT)) {
-            return refused(
-                    auth,
-                    new AuthRefusal.Forbidden(
-                            "auth: Cannot delete root user while auth is enabled."));
+            return refused(auth, new AuthRefusal.Forbidden("auth: Cannot delete root user while auth is enabled."));
         }
         if (auth.user(name).isEmpty()) {
-            return refusedInWriting(
-                    auth, new AuthRefusal.Missing("auth: User " + name + " does not exist"));
+            return refusedInWriting(auth, new AuthRefusal.Missing("auth: User " + name + " does not exist"));
         }
         return written(auth, auth.withoutUser(name), new AuthOutcome.Done());
     }
@@ -107,9 +96,7 @@ final class V2AuthRules {
             return refused(auth, isRoot());
         }
         if (auth.role(role.name()).isPresent()) {
-            return refusedInWriting(
-                    auth,
-                    new AuthRefusal.Conflict("auth: Role " + role.name() + " already exists."));
+            return refusedInWriting(auth, new AuthRefusal.Conflict("auth: Role " + role.name() + " already exists."));
         }
         return written(auth, auth.with(role), new AuthOutcome.RoleCreated(role));
     }
@@ -121,8 +108,7 @@ final class V2AuthRules {
         }
         Optional<V2Role> there = auth.role(name);
         if (there.isEmpty()) {
-            return refused(
-                    auth, new AuthRefusal.Missing("auth: Role " + name + " does not exist."));
+            return refused(auth, new AuthRefusal.Missing("auth: Role " + name + " does not exist."));
         }
         V2Permissions permissions = there.get().permissions();
         if (update.grant().isPresent()) {
@@ -138,9 +124,7 @@ final class V2AuthRules {
         V2Role role = new V2Role(name, permissions);
         if (role.equals(there.get())) {
             return refused(
-                    auth,
-                    new AuthRefusal.Invalid(
-                            "auth: Role not updated. Use grant/revoke to update the role."));
+                    auth, new AuthRefusal.Invalid("auth: Role not updated. Use grant/revoke to update the role."));
         }
         return written(auth, auth.with(role), new AuthOutcome.RoleUpdated(role));
     }
@@ -150,8 +134,7 @@ final class V2AuthRules {
             return refused(auth, isRoot());
         }
         if (auth.role(name).isEmpty()) {
-            return refusedInWriting(
-                    auth, new AuthRefusal.Missing("auth: Role " + name + " doesn't exist."));
+            return refusedInWriting(auth, new AuthRefusal.Missing("auth: Role " + name + " doesn't exist."));
         }
         return written(auth, auth.withoutRole(name), new AuthOutcome.Done());
     }
@@ -165,9 +148,7 @@ final class V2AuthRules {
             return refused(auth, new AuthRefusal.Conflict("auth: already enabled"));
         }
         if (auth.user(V2User.ROOT).isEmpty()) {
-            return refused(
-                    auth,
-                    new AuthRefusal.Conflict("auth: No root user available, please create one"));
+            return refused(auth, new AuthRefusal.Conflict("auth: No root user available, please create one"));
         }
         Auth enabled = auth.withPhase(Phase.ENABLED);
         return auth.role(V2Role.GUEST.name()).isPresent()
@@ -191,8 +172,7 @@ final class V2AuthRules {
 
     /** A refusal that etcd learns only from a write, so that even the refusal makes the directories. */
     private static Transition refusedInWriting(Auth auth, AuthRefusal refusal) {
-        return new Transition(
-                founded(auth), foundingWrites(auth), new AuthOutcome.Refused(refusal));
+        return new Transition(founded(auth), foundingWrites(auth), new AuthOutcome.Refused(refusal));
     }
 
     private static int foundingWrites(Auth auth) {

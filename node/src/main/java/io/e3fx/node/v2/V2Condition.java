@@ -36,8 +36,7 @@ public record V2Condition(Optional<Bytes> prevValue, long prevIndex) {
     }
 
     private static Bytes difference(Bytes given, Bytes actual) {
-        return Bytes.join(
-                "", List.of(Bytes.of("["), given, Bytes.of(" != "), actual, Bytes.of("]")));
+        return Bytes.join("", List.of(Bytes.of("["), given, Bytes.of(" != "), actual, Bytes.of("]")));
     }
 
     private boolean valueHolds(TreeNode.File file) {

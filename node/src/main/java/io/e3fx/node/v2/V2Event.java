@@ -10,8 +10,7 @@ import java.util.Optional;
  * @param node the node as it is now
  * @param prevNode the node as it was, if there was one
  */
-public record V2Event(
-        Action action, Visibility visibility, NodeImage node, Optional<NodeImage> prevNode) {
+public record V2Event(Action action, Visibility visibility, NodeImage node, Optional<NodeImage> prevNode) {
 
     /** The index that this change has made the current one. */
     public long etcdIndex() {

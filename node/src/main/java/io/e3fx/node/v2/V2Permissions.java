@@ -31,11 +31,10 @@ public record V2Permissions(TextList read, TextList write) {
 
     /** True when one of the patterns covers it; with depth only those that end in {@code *} count. */
     boolean allow(AccessRequest access) {
-        TextList patterns =
-                switch (access.kind()) {
-                    case READ -> read;
-                    case WRITE -> write;
-                };
+        TextList patterns = switch (access.kind()) {
+            case READ -> read;
+            case WRITE -> write;
+        };
         return patterns.texts().stream().anyMatch(pattern -> covers(octets(pattern), access));
     }
 

@@ -22,8 +22,7 @@ import java.util.function.Function;
  * @param history the newest events, and the current index
  */
 public record V2Store(Directory root, Expirations expirations, EventHistory history) {
-    public static final V2Store EMPTY =
-            new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
+    public static final V2Store EMPTY = new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
 
     /** The content that a refresh keeps where there was no file: an empty value. */
     private static final File NOTHING = new File(Bytes.EMPTY, 0, 0, Expiry.NEVER);
@@ -60,9 +59,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
 
     /** The same keys with no more than the newest {@code mostBytes} of events, one event at least. */
     public V2Store withHistoryWithin(long mostBytes) {
-        return history.bytes() <= mostBytes
-                ? this
-                : new V2Store(root, expirations, history.within(mostBytes));
+        return history.bytes() <= mostBytes ? this : new V2Store(root, expirations, history.within(mostBytes));
     }
 
     public Lookup get(KeyPath path) {
@@ -83,17 +80,14 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     public KeyChange apply(KeyCommand command, Instant now) {
         return switch (command) {
             case KeyCommand.Set(var key, var content, var expiry) -> set(key, content, expiry, now);
-            case KeyCommand.Create(var key, var content, var expiry) ->
-                    create(key, content, expiry, now);
+            case KeyCommand.Create(var key, var content, var expiry) -> create(key, content, expiry, now);
             case KeyCommand.CreateInOrder(var directory, var content, var expiry) ->
-                    createInOrder(directory, content, expiry, now);
-            case KeyCommand.Update(var key, var content, var expiry) ->
-                    update(key, content, expiry, now);
+                createInOrder(directory, content, expiry, now);
+            case KeyCommand.Update(var key, var content, var expiry) -> update(key, content, expiry, now);
             case KeyCommand.CompareAndSwap(var key, var condition, var content, var expiry) ->
-                    compareAndSwap(key, condition, content, expiry, now);
+                compareAndSwap(key, condition, content, expiry, now);
             case KeyCommand.Delete(var key, var deletion) -> delete(key, deletion, now);
-            case KeyCommand.CompareAndDelete(var key, var condition) ->
-                    compareAndDelete(key, condition, now);
+            case KeyCommand.CompareAndDelete(var key, var condition) -> compareAndDelete(key, condition, now);
         };
     }
 
@@ -101,9 +95,9 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     public KeyChange set(KeyPath path, Content content, Expiry expiry, Instant now) {
         return switch (get(path)) {
             case Lookup.Missing(StoreError error) ->
-                    mayCreate(error, content)
-                            ? create(Action.SET, path, content, expiry, now)
-                            : new KeyChange.Refused(error);
+                mayCreate(error, content)
+                        ? create(Action.SET, path, content, expiry, now)
+                        : new KeyChange.Refused(error);
             case Lookup.Found _ when path.isRoot() -> refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
             case Lookup.Found(Directory _) -> refused(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(File old) -> {
@@ -122,8 +116,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             return refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
         return switch (get(path)) {
-            case Lookup.Missing(StoreError error) when error.code() == V2ErrorCode.KEY_NOT_FOUND ->
-                    create(Action.CREATE, path, content, expiry, now);
+            case Lookup.Missing(StoreError error)
+            when error.code() == V2ErrorCode.KEY_NOT_FOUND -> create(Action.CREATE, path, content, expiry, now);
             case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
             case Lookup.Found _ -> refused(V2ErrorCode.KEY_ALREADY_EXISTS, path);
         };
@@ -143,24 +137,16 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return switch (get(path)) {
             case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
             case Lookup.Found(Directory _)
-                    when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
-                    refused(V2ErrorCode.NOT_A_FILE, path);
+            when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
+                refused(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old) -> {
                 // Only the answer shows the new index, not the directory (case update-dir).
                 Directory next = old.expiring(expiry);
                 Visibility visibility = visibility(content);
                 NodeImage image = NodeImage.of(path, next, now).modifiedAt(etcdIndex() + 1);
                 V2Event event =
-                        new V2Event(
-                                Action.UPDATE,
-                                visibility,
-                                image,
-                                Optional.of(NodeImage.of(path, old, now)));
-                yield done(
-                        Tree.put(root, path, next, 0),
-                        retimed(path, old, next),
-                        event,
-                        Directory.ROOT);
+                        new V2Event(Action.UPDATE, visibility, image, Optional.of(NodeImage.of(path, old, now)));
+                yield done(Tree.put(root, path, next, 0), retimed(path, old, next), event, Directory.ROOT);
             }
             case Lookup.Found(File old) -> {
                 TreeNode node = file(content, old, etcdIndex() + 1, old.createdIndex(), expiry);
@@ -171,20 +157,11 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
 
     /** Changes a file if {@code condition} holds for it. */
     public KeyChange compareAndSwap(
-            KeyPath path,
-            V2Condition condition,
-            Content.OfFile content,
-            Expiry expiry,
-            Instant now) {
-        return ifHolds(
-                path,
-                condition,
-                refused(V2ErrorCode.ROOT_IS_READ_ONLY, path),
-                old -> {
-                    TreeNode node = file(content, old, etcdIndex() + 1, old.createdIndex(), expiry);
-                    return replaced(
-                            Action.COMPARE_AND_SWAP, path, old, node, visibility(content), now);
-                });
+            KeyPath path, V2Condition condition, Content.OfFile content, Expiry expiry, Instant now) {
+        return ifHolds(path, condition, refused(V2ErrorCode.ROOT_IS_READ_ONLY, path), old -> {
+            TreeNode node = file(content, old, etcdIndex() + 1, old.createdIndex(), expiry);
+            return replaced(Action.COMPARE_AND_SWAP, path, old, node, visibility(content), now);
+        });
     }
 
     /** Removes a file if {@code condition} holds for it; a directory never (the root's refusal has no cause). */
@@ -204,11 +181,10 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         }
         return switch (get(path)) {
             case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
-            case Lookup.Found(Directory _) when deletion == Deletion.FILE ->
-                    refused(V2ErrorCode.NOT_A_FILE, path);
+            case Lookup.Found(Directory _) when deletion == Deletion.FILE -> refused(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old)
-                    when deletion != Deletion.RECURSIVE && !old.children().isEmpty() ->
-                    refused(V2ErrorCode.DIRECTORY_NOT_EMPTY, path);
+            when deletion != Deletion.RECURSIVE && !old.children().isEmpty() ->
+                refused(V2ErrorCode.DIRECTORY_NOT_EMPTY, path);
             case Lookup.Found(TreeNode old) -> removed(Action.DELETE, path, old, now);
         };
     }
@@ -242,87 +218,60 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     private KeyChange ifHolds(
-            KeyPath path,
-            V2Condition condition,
-            KeyChange rootRefusal,
-            Function<File, KeyChange> action) {
+            KeyPath path, V2Condition condition, KeyChange rootRefusal, Function<File, KeyChange> action) {
         if (path.isRoot()) {
             return rootRefusal;
         }
         return switch (get(path)) {
             case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
             case Lookup.Found(Directory _) -> refused(V2ErrorCode.NOT_A_FILE, path);
-            case Lookup.Found(File old) when !condition.holdsFor(old) ->
-                    new KeyChange.Refused(
-                            new StoreError(
-                                    V2ErrorCode.COMPARE_FAILED,
-                                    condition.differenceFrom(old),
-                                    etcdIndex()));
+            case Lookup.Found(File old)
+            when !condition.holdsFor(old) ->
+                new KeyChange.Refused(
+                        new StoreError(V2ErrorCode.COMPARE_FAILED, condition.differenceFrom(old), etcdIndex()));
             case Lookup.Found(File old) -> action.apply(old);
         };
     }
 
     private static boolean mayCreate(StoreError missing, Content content) {
-        return missing.code() == V2ErrorCode.KEY_NOT_FOUND
-                && visibility(content) == Visibility.TOLD;
+        return missing.code() == V2ErrorCode.KEY_NOT_FOUND && visibility(content) == Visibility.TOLD;
     }
 
-    private KeyChange create(
-            Action action, KeyPath path, Content content, Expiry expiry, Instant now) {
+    private KeyChange create(Action action, KeyPath path, Content content, Expiry expiry, Instant now) {
         long index = etcdIndex() + 1;
         TreeNode node = node(content, NOTHING, index, expiry);
-        V2Event event =
-                new V2Event(
-                        action, Visibility.TOLD, NodeImage.of(path, node, now), Optional.empty());
-        Expirations next =
-                expiry.isNever()
-                        ? expirations
-                        : expirations.plus(new ExpiringKey(expiry.at(), path));
+        V2Event event = new V2Event(action, Visibility.TOLD, NodeImage.of(path, node, now), Optional.empty());
+        Expirations next = expiry.isNever() ? expirations : expirations.plus(new ExpiringKey(expiry.at(), path));
         return done(Tree.put(root, path, node, index), next, event, Directory.ROOT);
     }
 
     private KeyChange replaced(
-            Action action,
-            KeyPath path,
-            File old,
-            TreeNode node,
-            Visibility visibility,
-            Instant now) {
+            Action action, KeyPath path, File old, TreeNode node, Visibility visibility, Instant now) {
         NodeImage before = NodeImage.of(path, old, now);
-        V2Event event =
-                new V2Event(action, visibility, NodeImage.of(path, node, now), Optional.of(before));
-        return done(
-                Tree.put(root, path, node, etcdIndex() + 1),
-                retimed(path, old, node),
-                event,
-                Directory.ROOT);
+        V2Event event = new V2Event(action, visibility, NodeImage.of(path, node, now), Optional.of(before));
+        return done(Tree.put(root, path, node, etcdIndex() + 1), retimed(path, old, node), event, Directory.ROOT);
     }
 
     private KeyChange.Done removed(Action action, KeyPath path, TreeNode old, Instant now) {
         List<ExpiringKey> gone = new ArrayList<>();
         Tree.forEachDue(path, old, gone::add);
         NodeImage after = NodeImage.removed(path, old, etcdIndex() + 1);
-        V2Event event =
-                new V2Event(
-                        action, Visibility.TOLD, after, Optional.of(NodeImage.of(path, old, now)));
+        V2Event event = new V2Event(action, Visibility.TOLD, after, Optional.of(NodeImage.of(path, old, now)));
         return done(Tree.remove(root, path), expirations.minusAll(gone), event, old);
     }
 
-    private KeyChange.Done done(
-            Directory nextRoot, Expirations nextExpirations, V2Event event, TreeNode removed) {
+    private KeyChange.Done done(Directory nextRoot, Expirations nextExpirations, V2Event event, TreeNode removed) {
         return new KeyChange.Done(
-                new V2Store(nextRoot, nextExpirations, history.with(event)),
-                new Applied(event, removed));
+                new V2Store(nextRoot, nextExpirations, history.with(event)), new Applied(event, removed));
     }
 
     private Expirations retimed(KeyPath path, TreeNode old, TreeNode next) {
         if (old.expiry().equals(next.expiry())) {
             return expirations;
         }
-        Expirations without =
-                old.expiry().isNever()
-                        ? expirations
-                        : expirations.minus(new ExpiringKey(old.expiry().at(), path));
+        Expirations without = old.expiry().isNever()
+                ? expirations
+                : expirations.minus(new ExpiringKey(old.expiry().at(), path));
         return next.expiry().isNever()
                 ? without
                 : without.plus(new ExpiringKey(next.expiry().at(), path));
@@ -335,17 +284,11 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    private static File file(
-            Content.OfFile content,
-            File old,
-            long modifiedIndex,
-            long createdIndex,
-            Expiry expiry) {
-        Bytes value =
-                switch (content) {
-                    case Content.Value(Bytes bytes) -> bytes;
-                    case Content.Same() -> old.value();
-                };
+    private static File file(Content.OfFile content, File old, long modifiedIndex, long createdIndex, Expiry expiry) {
+        Bytes value = switch (content) {
+            case Content.Value(Bytes bytes) -> bytes;
+            case Content.Same() -> old.value();
+        };
         return new File(value, modifiedIndex, createdIndex, expiry);
     }
 

@@ -15,13 +15,9 @@ import org.pcollections.TreePMap;
  * @param roles by their names
  */
 public record AuthStore(
-        boolean isEnabled,
-        long revision,
-        TreePMap<String, V3User> users,
-        TreePMap<String, V3Role> roles) {
+        boolean isEnabled, long revision, TreePMap<String, V3User> users, TreePMap<String, V3Role> roles) {
     /** The users and roles of a new cluster, in which every caller may do everything. */
-    public static final AuthStore EMPTY =
-            new AuthStore(false, 1, TreePMap.empty(), TreePMap.empty());
+    public static final AuthStore EMPTY = new AuthStore(false, 1, TreePMap.empty(), TreePMap.empty());
 
     /**
      * The result of a command.
@@ -74,25 +70,19 @@ public record AuthStore(
 
     /** Does what is asked of users and roles, if {@code caller} may. */
     public Transition apply(V3AuthChange command, Caller caller) {
-        Optional<V3Refusal> refusal =
-                command instanceof V3AuthChange.Login
-                        ? Optional.empty() // who asks for a token has none yet
-                        : refusal(caller, new RequiredPermission.Root(), V3Leases.NONE);
-        return refusal.isPresent()
-                ? new Transition(this, refusal)
-                : V3AuthRules.apply(this, command);
+        Optional<V3Refusal> refusal = command instanceof V3AuthChange.Login
+                ? Optional.empty() // who asks for a token has none yet
+                : refusal(caller, new RequiredPermission.Root(), V3Leases.NONE);
+        return refusal.isPresent() ? new Transition(this, refusal) : V3AuthRules.apply(this, command);
     }
 
     /** Why {@code caller} may not do what is asked of the store, if so; the leases are those that there are now. */
     public Optional<V3Refusal> refusal(Caller caller, V3Request<?> request, V3Leases leases) {
-        return isEnabled
-                ? refusal(caller, RequiredPermission.of(request), leases)
-                : Optional.empty();
+        return isEnabled ? refusal(caller, RequiredPermission.of(request), leases) : Optional.empty();
     }
 
     /** Why {@code caller} may not do what needs this, if so; likewise. */
-    public Optional<V3Refusal> refusal(
-            Caller caller, RequiredPermission required, V3Leases leases) {
+    public Optional<V3Refusal> refusal(Caller caller, RequiredPermission required, V3Leases leases) {
         if (!isEnabled) {
             return Optional.empty();
         }
@@ -100,14 +90,13 @@ public record AuthStore(
             case Caller.Member() -> Optional.empty();
             case Caller.Nobody() -> Optional.of(V3Refusal.USER_EMPTY);
             case Caller.User(var name, long foundAt) ->
-                    user(name)
-                            .map(user -> refusal(user, foundAt, required, leases))
-                            .orElse(Optional.of(V3Refusal.PERMISSION_DENIED));
+                user(name)
+                        .map(user -> refusal(user, foundAt, required, leases))
+                        .orElse(Optional.of(V3Refusal.PERMISSION_DENIED));
         };
     }
 
-    private Optional<V3Refusal> refusal(
-            V3User user, long foundAt, RequiredPermission required, V3Leases leases) {
+    private Optional<V3Refusal> refusal(V3User user, long foundAt, RequiredPermission required, V3Leases leases) {
         // As in etcd, requests that only root may make are not refused for this: otherwise two
         // changes of users could never be under way.
         if (foundAt < revision && isAboutKeys(required)) {
@@ -123,13 +112,11 @@ public record AuthStore(
             case RequiredPermission.Keys _,
                     RequiredPermission.KeysOf _,
                     RequiredPermission.EveryLease _,
-                    RequiredPermission.All _ ->
-                    true;
+                    RequiredPermission.All _ -> true;
             case RequiredPermission.AnyUser _,
                     RequiredPermission.Root _,
                     RequiredPermission.Oneself _,
-                    RequiredPermission.HasRole _ ->
-                    false;
+                    RequiredPermission.HasRole _ -> false;
         };
     }
 
@@ -146,21 +133,14 @@ public record AuthStore(
                         || may(
                                 user,
                                 type,
-                                granted ->
-                                        lease.keys().stream()
-                                                .map(KeyRange::of)
-                                                .allMatch(key -> key.isCoveredBy(granted)));
+                                granted -> lease.keys().stream()
+                                        .map(KeyRange::of)
+                                        .allMatch(key -> key.isCoveredBy(granted)));
             }
             case RequiredPermission.EveryLease() ->
-                    leases.byId().keySet().stream()
-                            .allMatch(id ->
-                                    has(
-                                            user,
-                                            new RequiredPermission.KeysOf(
-                                                    V3Permission.Type.READ, id),
-                                            leases));
-            case RequiredPermission.All(var needs) ->
-                    needs.stream().allMatch(each -> has(user, each, leases));
+                leases.byId().keySet().stream()
+                        .allMatch(id -> has(user, new RequiredPermission.KeysOf(V3Permission.Type.READ, id), leases));
+            case RequiredPermission.All(var needs) -> needs.stream().allMatch(each -> has(user, each, leases));
         };
     }
 
@@ -169,8 +149,8 @@ public record AuthStore(
         return switch (type) {
             case READ, WRITE -> isEnough.test(granted(user, type));
             case READWRITE ->
-                    isEnough.test(granted(user, V3Permission.Type.READ))
-                            && isEnough.test(granted(user, V3Permission.Type.WRITE));
+                isEnough.test(granted(user, V3Permission.Type.READ))
+                        && isEnough.test(granted(user, V3Permission.Type.WRITE));
         };
     }
 

@@ -58,15 +58,14 @@ public record Compare(KeyRange keys, Result result, Target target) {
     }
 
     private boolean holdsFor(KeyValue pair) {
-        int difference =
-                switch (target) {
-                    case Version(long version) -> Long.compare(pair.version(), version);
-                    case Create(long revision) -> Long.compare(pair.createRevision(), revision);
-                    case Mod(long revision) -> Long.compare(pair.modRevision(), revision);
-                    case Value(ByteString value) -> pair.value().compareTo(value);
-                    case Lease(long lease) -> Long.compare(pair.lease(), lease);
-                    case Unknown() -> 0;
-                };
+        int difference = switch (target) {
+            case Version(long version) -> Long.compare(pair.version(), version);
+            case Create(long revision) -> Long.compare(pair.createRevision(), revision);
+            case Mod(long revision) -> Long.compare(pair.modRevision(), revision);
+            case Value(ByteString value) -> pair.value().compareTo(value);
+            case Lease(long lease) -> Long.compare(pair.lease(), lease);
+            case Unknown() -> 0;
+        };
         return switch (result) {
             case EQUAL -> difference == 0;
             case GREATER -> difference > 0;

@@ -34,8 +34,8 @@ final class Execution {
             case V3Request.Put put -> refusal(put);
             case V3Request.DeleteRange _ -> Optional.empty();
             case V3Request.Txn txn ->
-                    (succeeds(txn) ? txn.success() : txn.failure())
-                            .stream().map(this::refusal).flatMap(Optional::stream).findFirst();
+                (succeeds(txn) ? txn.success() : txn.failure())
+                        .stream().map(this::refusal).flatMap(Optional::stream).findFirst();
         };
     }
 
@@ -44,8 +44,7 @@ final class Execution {
             return Optional.of(V3Refusal.LEASE_NOT_FOUND);
         }
         boolean mustExist =
-                put.options().contains(Option.IGNORE_VALUE)
-                        || put.options().contains(Option.IGNORE_LEASE);
+                put.options().contains(Option.IGNORE_VALUE) || put.options().contains(Option.IGNORE_LEASE);
         return mustExist && before.keyspace().get(put.key()).isEmpty()
                 ? Optional.of(V3Refusal.KEY_NOT_FOUND)
                 : Optional.empty();
@@ -59,8 +58,7 @@ final class Execution {
             case V3Request.DeleteRange delete -> {
                 List<KeyValue> deleted = deleteAll(keyspace.range(delete.keys()));
                 boolean isAsked = delete.options().contains(Option.PREV_KV);
-                yield new V3Response.DeleteRange(
-                        keyspace.revision(), deleted.size(), isAsked ? deleted : List.of());
+                yield new V3Response.DeleteRange(keyspace.revision(), deleted.size(), isAsked ? deleted : List.of());
             }
             case V3Request.Txn txn -> {
                 boolean succeeded = succeeds(txn);
@@ -76,19 +74,14 @@ final class Execution {
     private V3Response.Put put(V3Request.Put put) {
         Optional<KeyValue> prev = keyspace.get(put.key());
         long revision = before.revision() + 1;
-        KeyValue next =
-                new KeyValue(
-                        // The key is kept once, however many versions it has.
-                        prev.map(KeyValue::key).orElse(put.key()),
-                        put.options().contains(Option.IGNORE_VALUE)
-                                ? prev.orElseThrow().value()
-                                : put.value(),
-                        prev.map(KeyValue::createRevision).orElse(revision),
-                        revision,
-                        prev.map(KeyValue::version).orElse(0L) + 1,
-                        put.options().contains(Option.IGNORE_LEASE)
-                                ? prev.orElseThrow().lease()
-                                : put.lease());
+        KeyValue next = new KeyValue(
+                // The key is kept once, however many versions it has.
+                prev.map(KeyValue::key).orElse(put.key()),
+                put.options().contains(Option.IGNORE_VALUE) ? prev.orElseThrow().value() : put.value(),
+                prev.map(KeyValue::createRevision).orElse(revision),
+                revision,
+                prev.map(KeyValue::version).orElse(0L) + 1,
+                put.options().contains(Option.IGNORE_LEASE) ? prev.orElseThrow().lease() : put.lease());
         keyspace = keyspace.with(next);
         leases = leases.moved(next.key(), prev.map(KeyValue::lease).orElse(0L), next.lease());
         boolean isAsked = put.options().contains(Option.PREV_KV);

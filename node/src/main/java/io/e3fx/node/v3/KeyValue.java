@@ -11,12 +11,7 @@ package io.e3fx.node.v3;
  * @param lease the lease that the key hangs on; 0 for none
  */
 public record KeyValue(
-        ByteString key,
-        ByteString value,
-        long createRevision,
-        long modRevision,
-        long version,
-        long lease) {
+        ByteString key, ByteString value, long createRevision, long modRevision, long version, long lease) {
     /** The bytes that a version takes beside its key and value, and further ones on a lease. */
     private static final long OWN_BYTES = 128;
 
@@ -33,10 +28,7 @@ public record KeyValue(
 
     /** How much of a member's memory it takes at most. Versions of a key mostly share it, but each is counted with it. */
     long bytes() {
-        return OWN_BYTES
-                + key.length()
-                + value.length()
-                + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
+        return OWN_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
     }
 
     KeyValue withoutValue() {

@@ -41,11 +41,7 @@ public record Keyspace(
      * @throws IllegalArgumentException if {@code versions} are in no order
      */
     public static Keyspace restored(
-            List<KeyValue> versions,
-            List<KeyValue> log,
-            long revision,
-            long compactedRevision,
-            int sweptChanges) {
+            List<KeyValue> versions, List<KeyValue> log, long revision, long compactedRevision, int sweptChanges) {
         List<KeyValue> live = new ArrayList<>();
         long bytes = 0;
         for (int i = 0; i < versions.size(); i++) {
@@ -139,10 +135,7 @@ public record Keyspace(
         List<KeyValue> changes = log.subList(start, end);
         return LazyList.of(
                 (int) changes.stream().filter(filter).count(),
-                () ->
-                        changes.stream()
-                                .filter(filter)
-                                .map(change -> new V3Event(change, before(change))));
+                () -> changes.stream().filter(filter).map(change -> new V3Event(change, before(change))));
     }
 
     /**
@@ -195,12 +188,9 @@ public record Keyspace(
         ByteString key = change.key();
         int position = live.end(pair -> pair.key().compareTo(key) < 0);
         boolean isThere = position < live.size() && live.get(position).key().equals(key);
-        PersistentList<KeyValue> nextLive =
-                change.isDeletion()
-                        ? live.removed(position)
-                        : isThere
-                                ? live.replaced(position, change)
-                                : live.inserted(position, change);
+        PersistentList<KeyValue> nextLive = change.isDeletion()
+                ? live.removed(position)
+                : isThere ? live.replaced(position, change) : live.inserted(position, change);
         return new Keyspace(
                 nextLive,
                 versions.inserted(end(key, change.modRevision()), change),
@@ -218,8 +208,7 @@ public record Keyspace(
 
     /** True while {@link #swept} has something to do. */
     public boolean isSweepLeft() {
-        return sweptChanges < log.size()
-                && log.get(sweptChanges).modRevision() <= compactedRevision;
+        return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;
     }
 
     /** This keyspace after looking at up to {@code changes} old changes and letting go of what they replaced. */

@@ -43,7 +43,6 @@ public final class KeyspaceHash {
     }
 
     private static boolean isReplacement(Keyspace keyspace, KeyValue version, KeyValue next) {
-        return next.key().equals(version.key())
-                && next.modRevision() <= keyspace.compactedRevision();
+        return next.key().equals(version.key()) && next.modRevision() <= keyspace.compactedRevision();
     }
 }

@@ -33,8 +33,7 @@ public final class RequestCheck {
                     V3Request.LeaseRevoke _,
                     V3Request.LeaseRestart _,
                     V3Request.LeaseExpire _,
-                    V3Request.OfRoom<?> _ ->
-                    Optional.empty();
+                    V3Request.OfRoom<?> _ -> Optional.empty();
         };
     }
 
@@ -53,20 +52,18 @@ public final class RequestCheck {
     }
 
     private static Optional<V3Refusal> ofTxn(V3Request.Txn txn, int maxTxnOps) {
-        int longest =
-                Stream.of(txn.compare(), txn.success(), txn.failure())
-                        .mapToInt(List::size)
-                        .max()
-                        .orElse(0);
+        int longest = Stream.of(txn.compare(), txn.success(), txn.failure())
+                .mapToInt(List::size)
+                .max()
+                .orElse(0);
         if (longest > maxTxnOps) {
             return Optional.of(V3Refusal.TOO_MANY_OPERATIONS);
         }
         Stream<Optional<V3Refusal>> ofCompare =
                 txn.compare().stream().map(compare -> ofKey(compare.keys().key()));
-        Stream<Optional<V3Refusal>> ofOps =
-                Stream.<List<Op<?>>>of(txn.success(), txn.failure())
-                        .flatMap(List::stream)
-                        .map(op -> ofRequest(op, maxTxnOps - longest));
+        Stream<Optional<V3Refusal>> ofOps = Stream.<List<Op<?>>>of(txn.success(), txn.failure())
+                .flatMap(List::stream)
+                .map(op -> ofRequest(op, maxTxnOps - longest));
         return Stream.concat(ofCompare, ofOps).flatMap(Optional::stream).findFirst();
     }
 }

@@ -40,13 +40,10 @@ public sealed interface RequiredPermission {
             case V3Request.Range range -> new Keys(V3Permission.Type.READ, range.keys());
             case V3Request.Put put -> ofPut(put);
             case V3Request.DeleteRange delete ->
-                    new Keys(written(delete.options().contains(Option.PREV_KV)), delete.keys());
+                new Keys(written(delete.options().contains(Option.PREV_KV)), delete.keys());
             case V3Request.Txn txn -> ofTxn(txn);
-            case V3Request.Compact _,
-                    V3Request.LeaseRestart _,
-                    V3Request.LeaseExpire _,
-                    V3Request.SetQuota _ ->
-                    new Root();
+            case V3Request.Compact _, V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.SetQuota _ ->
+                new Root();
             // Alarms require root before they are proposed. Existing logs have entries of other
             // users, which must replay.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();
@@ -55,8 +52,7 @@ public sealed interface RequiredPermission {
     }
 
     private static RequiredPermission ofPut(V3Request.Put put) {
-        RequiredPermission ofKey =
-                new Keys(written(put.options().contains(Option.PREV_KV)), KeyRange.of(put.key()));
+        RequiredPermission ofKey = new Keys(written(put.options().contains(Option.PREV_KV)), KeyRange.of(put.key()));
         return put.lease() == V3Lease.NONE
                 ? ofKey
                 : new All(List.of(ofKey, new KeysOf(V3Permission.Type.WRITE, put.lease())));
@@ -68,8 +64,7 @@ public sealed interface RequiredPermission {
 
     private static RequiredPermission ofTxn(V3Request.Txn txn) {
         List<RequiredPermission> needs = new ArrayList<>();
-        txn.compare()
-                .forEach(compare -> needs.add(new Keys(V3Permission.Type.READ, compare.keys())));
+        txn.compare().forEach(compare -> needs.add(new Keys(V3Permission.Type.READ, compare.keys())));
         for (List<Op<?>> branch : List.of(txn.success(), txn.failure())) {
             branch.forEach(op -> needs.add(of(op)));
         }

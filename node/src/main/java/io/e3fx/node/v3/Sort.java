@@ -36,14 +36,13 @@ public record Sort(Target target, Order order) {
         if (target == Target.KEY) {
             return order == Order.DESCEND ? pairs.reversed() : pairs;
         }
-        Comparator<KeyValue> ascending =
-                switch (target) {
-                    case KEY -> Comparator.comparing(KeyValue::key);
-                    case VERSION -> Comparator.comparingLong(KeyValue::version);
-                    case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
-                    case MOD -> Comparator.comparingLong(KeyValue::modRevision);
-                    case VALUE -> Comparator.comparing(KeyValue::value);
-                };
+        Comparator<KeyValue> ascending = switch (target) {
+            case KEY -> Comparator.comparing(KeyValue::key);
+            case VERSION -> Comparator.comparingLong(KeyValue::version);
+            case CREATE -> Comparator.comparingLong(KeyValue::createRevision);
+            case MOD -> Comparator.comparingLong(KeyValue::modRevision);
+            case VALUE -> Comparator.comparing(KeyValue::value);
+        };
         return pairs.stream()
                 .sorted(order == Order.DESCEND ? ascending.reversed() : ascending)
                 .toList();

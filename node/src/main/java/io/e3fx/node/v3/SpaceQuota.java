@@ -34,8 +34,7 @@ public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
 
     /** This room with another quota of a member, 0 for none. */
     public SpaceQuota withQuota(long member, long bytes) {
-        return new SpaceQuota(
-                alarms, bytes == 0 ? quotas.minus(member) : quotas.plus(member, bytes));
+        return new SpaceQuota(alarms, bytes == 0 ? quotas.minus(member) : quotas.plus(member, bytes));
     }
 
     /** How many bytes a member lets the store take; 0 when it has set no bound. */

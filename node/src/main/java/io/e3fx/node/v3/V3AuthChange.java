@@ -63,7 +63,7 @@ public sealed interface V3AuthChange {
             case AddRole(var name) -> name.length();
             case DeleteRole(var name) -> name.length();
             case GrantPermission(var role, var permission) ->
-                    role.length() + permission.keys().bytes();
+                role.length() + permission.keys().bytes();
             case RevokePermission(var role, var keys) -> role.length() + keys.bytes();
             case Login(var user, var _, var _) -> user.length();
         };

@@ -17,21 +17,20 @@ final class V3AuthRules {
             case V3AuthChange.AddUser(var name, var password) -> addUser(auth, name, password);
             case V3AuthChange.DeleteUser(var name) -> deleteUser(auth, name);
             case V3AuthChange.ChangePassword(var name, var password) ->
-                    ofUser(auth, name, user -> done(auth.with(user.withPassword(password))));
+                ofUser(auth, name, user -> done(auth.with(user.withPassword(password))));
             case V3AuthChange.GrantRole(var user, var role) -> grant(auth, user, role);
             case V3AuthChange.RevokeRole(var user, var role) -> revoke(auth, user, role);
             case V3AuthChange.AddRole(var name) -> addRole(auth, name);
             case V3AuthChange.DeleteRole(var name) -> deleteRole(auth, name);
             case V3AuthChange.GrantPermission(var name, var permission) ->
-                    ofRole(auth, name, role -> done(auth.with(role.with(permission))));
+                ofRole(auth, name, role -> done(auth.with(role.with(permission))));
             case V3AuthChange.RevokePermission(var name, var keys) ->
-                    ofRole(
-                            auth,
-                            name,
-                            role ->
-                                    role.permissions().containsKey(keys)
-                                            ? done(auth.with(role.without(keys)))
-                                            : refused(auth, V3Refusal.PERMISSION_NOT_GRANTED));
+                ofRole(
+                        auth,
+                        name,
+                        role -> role.permissions().containsKey(keys)
+                                ? done(auth.with(role.without(keys)))
+                                : refused(auth, V3Refusal.PERMISSION_NOT_GRANTED));
             case V3AuthChange.Login(var name, var password, var _) -> login(auth, name, password);
         };
     }
@@ -45,13 +44,10 @@ final class V3AuthRules {
         if (root.isEmpty()) {
             return refused(auth, V3Refusal.ROOT_USER_MISSING);
         }
-        return root.get().isRoot()
-                ? done(auth.enabled())
-                : refused(auth, V3Refusal.ROOT_ROLE_MISSING);
+        return root.get().isRoot() ? done(auth.enabled()) : refused(auth, V3Refusal.ROOT_ROLE_MISSING);
     }
 
-    private static Transition addUser(
-            AuthStore auth, String name, Optional<V3PasswordHash> password) {
+    private static Transition addUser(AuthStore auth, String name, Optional<V3PasswordHash> password) {
         if (name.isEmpty()) {
             return refused(auth, V3Refusal.USER_EMPTY);
         }
@@ -67,17 +63,14 @@ final class V3AuthRules {
     }
 
     private static Transition grant(AuthStore auth, String name, String role) {
-        return ofUser(
-                auth,
-                name,
-                user -> {
-                    if (!role.equals(V3Role.ROOT) && auth.role(role).isEmpty()) {
-                        return refused(auth, V3Refusal.ROLE_NOT_FOUND);
-                    }
-                    return user.roles().contains(role)
-                            ? done(auth)
-                            : done(auth.with(user.withRoles(user.roles().plus(role))));
-                });
+        return ofUser(auth, name, user -> {
+            if (!role.equals(V3Role.ROOT) && auth.role(role).isEmpty()) {
+                return refused(auth, V3Refusal.ROLE_NOT_FOUND);
+            }
+            return user.roles().contains(role)
+                    ? done(auth)
+                    : done(auth.with(user.withRoles(user.roles().plus(role))));
+        });
     }
 
     private static Transition revoke(AuthStore auth, String name, String role) {
@@ -87,10 +80,9 @@ final class V3AuthRules {
         return ofUser(
                 auth,
                 name,
-                user ->
-                        user.roles().contains(role)
-                                ? done(auth.with(user.withRoles(user.roles().minus(role))))
-                                : refused(auth, V3Refusal.ROLE_NOT_GRANTED));
+                user -> user.roles().contains(role)
+                        ? done(auth.with(user.withRoles(user.roles().minus(role))))
+                        : refused(auth, V3Refusal.ROLE_NOT_GRANTED));
     }
 
     private static Transition addRole(AuthStore auth, String name) {
@@ -113,18 +105,19 @@ final class V3AuthRules {
         if (!auth.isEnabled()) {
             return refused(auth, V3Refusal.AUTH_NOT_ENABLED);
         }
-        return auth.user(name).flatMap(V3User::password).filter(password::equals).isPresent()
+        return auth.user(name)
+                        .flatMap(V3User::password)
+                        .filter(password::equals)
+                        .isPresent()
                 ? done(auth)
                 : refused(auth, V3Refusal.AUTH_FAILED);
     }
 
-    private static Transition ofUser(
-            AuthStore auth, String name, Function<V3User, Transition> change) {
+    private static Transition ofUser(AuthStore auth, String name, Function<V3User, Transition> change) {
         return auth.user(name).map(change).orElseGet(() -> refused(auth, V3Refusal.USER_NOT_FOUND));
     }
 
-    private static Transition ofRole(
-            AuthStore auth, String name, Function<V3Role, Transition> change) {
+    private static Transition ofRole(AuthStore auth, String name, Function<V3Role, Transition> change) {
         return auth.role(name).map(change).orElseGet(() -> refused(auth, V3Refusal.ROLE_NOT_FOUND));
     }
 

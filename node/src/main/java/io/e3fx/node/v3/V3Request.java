@@ -16,9 +16,9 @@ public sealed interface V3Request<R extends V3Response> {
             case Put put -> put.key().length() + put.value().length();
             case DeleteRange delete -> delete.keys().bytes();
             case Txn txn ->
-                    txn.compare().stream().mapToInt(Compare::bytes).sum()
-                            + txn.success().stream().mapToInt(V3Request::bytes).sum()
-                            + txn.failure().stream().mapToInt(V3Request::bytes).sum();
+                txn.compare().stream().mapToInt(Compare::bytes).sum()
+                        + txn.success().stream().mapToInt(V3Request::bytes).sum()
+                        + txn.failure().stream().mapToInt(V3Request::bytes).sum();
             case LeaseExpire expire -> expire.runs().size() * 2 * Long.BYTES;
             case Compact _, LeaseGrant _, LeaseRevoke _, LeaseRestart _, OfRoom<?> _ -> 0;
         };
@@ -29,16 +29,9 @@ public sealed interface V3Request<R extends V3Response> {
         return switch (this) {
             case Put _, LeaseGrant _ -> true;
             case Txn txn ->
-                    txn.success().stream().anyMatch(V3Request::needsRoom)
-                            || txn.failure().stream().anyMatch(V3Request::needsRoom);
-            case Range _,
-                    DeleteRange _,
-                    Compact _,
-                    LeaseRevoke _,
-                    LeaseRestart _,
-                    LeaseExpire _,
-                    OfRoom<?> _ ->
-                    false;
+                txn.success().stream().anyMatch(V3Request::needsRoom)
+                        || txn.failure().stream().anyMatch(V3Request::needsRoom);
+            case Range _, DeleteRange _, Compact _, LeaseRevoke _, LeaseRestart _, LeaseExpire _, OfRoom<?> _ -> false;
         };
     }
 
@@ -55,13 +48,7 @@ public sealed interface V3Request<R extends V3Response> {
      * @param filter which of them count for the limit and come
      * @param options {@link Option#KEYS_ONLY}, {@link Option#COUNT_ONLY}
      */
-    record Range(
-            KeyRange keys,
-            long revision,
-            long limit,
-            Sort sort,
-            RevisionFilter filter,
-            Set<Option> options)
+    record Range(KeyRange keys, long revision, long limit, Sort sort, RevisionFilter filter, Set<Option> options)
             implements Op<V3Response.Range> {
         public Range {
             options = Set.copyOf(options);
@@ -74,8 +61,7 @@ public sealed interface V3Request<R extends V3Response> {
      * @param lease that the key hangs on from now on; 0 for none
      * @param options {@link Option#PREV_KV}, {@link Option#IGNORE_VALUE}, {@link Option#IGNORE_LEASE}
      */
-    record Put(ByteString key, ByteString value, long lease, Set<Option> options)
-            implements Op<V3Response.Put> {
+    record Put(ByteString key, ByteString value, long lease, Set<Option> options) implements Op<V3Response.Put> {
         public Put {
             options = Set.copyOf(options);
         }
@@ -99,8 +85,7 @@ public sealed interface V3Request<R extends V3Response> {
      * @param success is carried out when all of it holds
      * @param failure is carried out when not
      */
-    record Txn(List<Compare> compare, List<Op<?>> success, List<Op<?>> failure)
-            implements Op<V3Response.Txn> {
+    record Txn(List<Compare> compare, List<Op<?>> success, List<Op<?>> failure) implements Op<V3Response.Txn> {
         public Txn {
             compare = List.copyOf(compare);
             success = List.copyOf(success);

@@ -15,8 +15,7 @@ public sealed interface V3Response {
      * @param more true when the limit kept some back
      * @param count of all keys in the range, whatever filter and limit say
      */
-    record Range(long revision, List<KeyValue> kvs, boolean more, long count)
-            implements V3Response {}
+    record Range(long revision, List<KeyValue> kvs, boolean more, long count) implements V3Response {}
 
     /** The pair before is there when it was asked for and the key is not new. */
     record Put(long revision, Optional<KeyValue> prevKv) implements V3Response {}

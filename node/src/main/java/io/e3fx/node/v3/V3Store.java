@@ -69,15 +69,11 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     public <R extends V3Response> Transition<R> full(long member) {
         Alarm alarm = new Alarm(member, Alarm.Kind.NOSPACE);
         return new Transition<>(
-                new V3Store(keyspace, leases, spaceQuota.armed(alarm)),
-                new Refused<>(V3Refusal.NO_SPACE));
+                new V3Store(keyspace, leases, spaceQuota.armed(alarm)), new Refused<>(V3Refusal.NO_SPACE));
     }
 
     private Transition<?> transition(V3Request<?> request) {
-        return spaceQuota
-                .refusal(request)
-                .<Transition<?>>map(this::refused)
-                .orElseGet(() -> carryOut(request));
+        return spaceQuota.refusal(request).<Transition<?>>map(this::refused).orElseGet(() -> carryOut(request));
     }
 
     private Transition<?> carryOut(V3Request<?> request) {
@@ -144,14 +140,13 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
                 yield changed(spaceQuota.disarmed(armed), armed);
             }
             case V3Request.SetQuota(long member, long bytes) ->
-                    done(new V3Store(keyspace, leases, spaceQuota.withQuota(member, bytes)));
+                done(new V3Store(keyspace, leases, spaceQuota.withQuota(member, bytes)));
         };
     }
 
     private Transition<?> changed(SpaceQuota next, List<Alarm> alarms) {
         return new Transition<>(
-                new V3Store(keyspace, leases, next),
-                new Answered<>(new V3Response.Alarms(revision(), alarms)));
+                new V3Store(keyspace, leases, next), new Answered<>(new V3Response.Alarms(revision(), alarms)));
     }
 
     private Transition<?> expire(List<V3Leases.Run> runs) {
@@ -198,12 +193,9 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         List<KeyValue> candidates = candidates(request, inRange);
         int size = first(request.limit(), candidates).size();
         // A long result must not capture these lists: a transaction can have thousands of ranges.
-        List<KeyValue> kvs =
-                size <= LazyList.MAX_EAGER_SIZE
-                        ? results(request, candidates).toList()
-                        : LazyList.of(
-                                size,
-                                () -> results(request, candidates(request, inRange(request))));
+        List<KeyValue> kvs = size <= LazyList.MAX_EAGER_SIZE
+                ? results(request, candidates).toList()
+                : LazyList.of(size, () -> results(request, candidates(request, inRange(request))));
         return new V3Response.Range(revision(), kvs, size < candidates.size(), inRange.size());
     }
 

@@ -40,10 +40,8 @@ class IdentifiersTest {
         var low = new MemberUrl("http://127.0.0.1:21412");
         var high = new MemberUrl("http://127.0.0.1:21413");
 
-        assertThat(MemberId.founding(List.of(high, low), "e3fx-token").text())
-                .isEqualTo("8fdd49649ac4e197");
-        assertThat(MemberId.founding(List.of(low, high), "e3fx-token").text())
-                .isEqualTo("8fdd49649ac4e197");
+        assertThat(MemberId.founding(List.of(high, low), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
+        assertThat(MemberId.founding(List.of(low, high), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
     }
 
     @Test
@@ -52,10 +50,8 @@ class IdentifiersTest {
         var middle = new MemberId(0xb250f89a589340eeL);
         var large = new MemberId(0xfc1d4d0b89379c7aL);
 
-        assertThat(ClusterId.founding(List.of(large, small, middle)).text())
-                .isEqualTo("2dea9eac138920cd");
-        assertThat(ClusterId.founding(List.of(small, middle, large)).text())
-                .isEqualTo("2dea9eac138920cd");
+        assertThat(ClusterId.founding(List.of(large, small, middle)).text()).isEqualTo("2dea9eac138920cd");
+        assertThat(ClusterId.founding(List.of(small, middle, large)).text()).isEqualTo("2dea9eac138920cd");
     }
 
     @Test

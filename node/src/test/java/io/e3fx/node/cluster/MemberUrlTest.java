@@ -44,18 +44,9 @@ class MemberUrlTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "",
-                "etcd1",
-                "etcd1:2380",
-                "127.0.0.1:2380",
-                "ftp://etcd1:2380",
-                "://etcd1:2380",
-                "1http://h:1"
-            })
+            strings = {"", "etcd1", "etcd1:2380", "127.0.0.1:2380", "ftp://etcd1:2380", "://etcd1:2380", "1http://h:1"})
     void otherSchemesAreRefused(String text) {
-        assertThat(MemberUrl.problem(text))
-                .contains("URL scheme must be http, https, unix, or unixs: " + text);
+        assertThat(MemberUrl.problem(text)).contains("URL scheme must be http, https, unix, or unixs: " + text);
     }
 
     @ParameterizedTest
@@ -81,11 +72,10 @@ class MemberUrlTest {
             })
     void addressWithoutHostAndPortIsRefused(String text) {
         assertThat(MemberUrl.problem(text))
-                .hasValueSatisfying(problem ->
-                        assertThat(problem)
-                                .matches(
-                                        "(?s)URL (address does not have the form \"host:port\"|scheme must be http, https, unix, or unixs): .*")
-                                .endsWith(text));
+                .hasValueSatisfying(problem -> assertThat(problem)
+                        .matches(
+                                "(?s)URL (address does not have the form \"host:port\"|scheme must be http, https, unix, or unixs): .*")
+                        .endsWith(text));
     }
 
     @ParameterizedTest

@@ -18,16 +18,15 @@ class MembershipTest {
     private static final MemberId FOURTH = new MemberId(4);
     private static final DataId DATA = new DataId(1);
 
-    private final Membership three =
-            Membership.founding(
-                    Map.of(
-                            "etcd1",
-                            urls("http://etcd1:2380"),
-                            "etcd2",
-                            urls("http://etcd2:2380"),
-                            "etcd3",
-                            urls("http://etcd3:2380")),
-                    "etcd-cluster");
+    private final Membership three = Membership.founding(
+            Map.of(
+                    "etcd1",
+                    urls("http://etcd1:2380"),
+                    "etcd2",
+                    urls("http://etcd2:2380"),
+                    "etcd3",
+                    urls("http://etcd3:2380")),
+            "etcd-cluster");
 
     @Test
     void foundingMembersHaveEtcdsIdsAndOrder() {
@@ -42,14 +41,13 @@ class MembershipTest {
 
     @Test
     void anotherTokenGivesOtherIds() {
-        var peers =
-                Map.of(
-                        "a",
-                        urls("http://127.0.0.1:21412"),
-                        "b",
-                        urls("http://127.0.0.1:21402"),
-                        "c",
-                        urls("http://127.0.0.1:21422"));
+        var peers = Map.of(
+                "a",
+                urls("http://127.0.0.1:21412"),
+                "b",
+                urls("http://127.0.0.1:21402"),
+                "c",
+                urls("http://127.0.0.1:21422"));
 
         assertThat(Membership.founding(peers, "x").clusterId()).hasToString("2dea9eac138920cd");
         assertThat(Membership.founding(peers, "e3fx").clusterId()).hasToString("91ffad3d6bcd15cb");
@@ -65,11 +63,10 @@ class MembershipTest {
 
         assertThat(membership.clusterId()).hasToString("edd5be761438b1cf");
         assertThat(membership.members())
-                .containsExactly(
-                        ClusterMember.unstarted(
-                                new MemberId(0x8fdd49649ac4e197L),
-                                "a",
-                                urls("http://127.0.0.1:21412", "http://127.0.0.1:21413")));
+                .containsExactly(ClusterMember.unstarted(
+                        new MemberId(0x8fdd49649ac4e197L),
+                        "a",
+                        urls("http://127.0.0.1:21412", "http://127.0.0.1:21413")));
     }
 
     @Test
@@ -83,29 +80,19 @@ class MembershipTest {
     @Test
     void publishingReplacesWhatWasPublishedAndLeavesTheOldValueAlone() {
         var first = done(three.publish(ETCD1, "etcd1", urls("http://localhost:1"), DATA, 1));
-        var second =
-                done(
-                        first.publish(
-                                ETCD1,
-                                "renamed",
-                                urls("http://localhost:3", "http://localhost:2"),
-                                DATA,
-                                2));
+        var second = done(first.publish(ETCD1, "renamed", urls("http://localhost:3", "http://localhost:2"), DATA, 2));
 
         assertThat(three.member(ETCD1)).map(ClusterMember::clientUrls).contains(List.of());
-        assertThat(first.member(ETCD1))
-                .map(ClusterMember::clientUrls)
-                .contains(urls("http://localhost:1"));
+        assertThat(first.member(ETCD1)).map(ClusterMember::clientUrls).contains(urls("http://localhost:1"));
         assertThat(second.member(ETCD1))
-                .contains(
-                        new ClusterMember(
-                                ETCD1,
-                                "renamed",
-                                urls("http://etcd1:2380"),
-                                urls("http://localhost:2", "http://localhost:3"),
-                                Optional.of(DATA),
-                                2,
-                                ClusterMember.Standing.VOTER));
+                .contains(new ClusterMember(
+                        ETCD1,
+                        "renamed",
+                        urls("http://etcd1:2380"),
+                        urls("http://localhost:2", "http://localhost:3"),
+                        Optional.of(DATA),
+                        2,
+                        ClusterMember.Standing.VOTER));
         assertThat(second.clusterId()).isEqualTo(three.clusterId());
     }
 
@@ -113,9 +100,7 @@ class MembershipTest {
     void onlyMembersPublish() {
         var urls = urls("http://localhost:1");
         assertRefused(three.publish(new MemberId(1), "ghost", urls, DATA, 1), Problem.ID_NOT_FOUND);
-        assertRefused(
-                done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1),
-                Problem.ID_REMOVED);
+        assertRefused(done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1), Problem.ID_REMOVED);
     }
 
     @Test
@@ -145,11 +130,9 @@ class MembershipTest {
         var with = done(three.addLearner(FOURTH, urls("http://h:1")));
         assertThat(with.member(FOURTH).map(ClusterMember::isLearner)).contains(true);
         assertThat(with.voters()).isEqualTo(three.members());
-        assertRefused(
-                with.addLearner(new MemberId(5), urls("http://h:2")), Problem.TOO_MANY_LEARNERS);
+        assertRefused(with.addLearner(new MemberId(5), urls("http://h:2")), Problem.TOO_MANY_LEARNERS);
         assertRefused(with.promote(ETCD1), Problem.NO_LEARNER_IN_SYNC);
-        assertThat(done(with.promote(FOURTH)))
-                .isEqualTo(done(three.add(FOURTH, urls("http://h:1"))));
+        assertThat(done(with.promote(FOURTH))).isEqualTo(done(three.add(FOURTH, urls("http://h:1"))));
         assertRefused(three.addLearner(FOURTH, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
     }
 
@@ -170,9 +153,7 @@ class MembershipTest {
         assertRefused(done(three.remove(ETCD1)).add(ETCD1, taken), Problem.ID_REMOVED);
         assertRefused(three.add(ETCD1, taken), Problem.ID_EXISTS);
         assertRefused(three.add(FOURTH, taken), Problem.PEER_URL_EXISTS);
-        assertRefused(
-                three.add(FOURTH, urls("http://new:1", "http://etcd3:2380")),
-                Problem.PEER_URL_EXISTS);
+        assertRefused(three.add(FOURTH, urls("http://new:1", "http://etcd3:2380")), Problem.PEER_URL_EXISTS);
     }
 
     @Test
@@ -187,19 +168,18 @@ class MembershipTest {
         assertThat(two.members()).extracting(ClusterMember::id).containsExactly(ETCD3, ETCD2);
         assertRefused(two.remove(ETCD1), Problem.ID_REMOVED);
         assertRefused(two.remove(FOURTH), Problem.ID_NOT_FOUND);
-        assertThat(done(two.add(FOURTH, urls("http://etcd1:2380"))).member(FOURTH)).isPresent();
+        assertThat(done(two.add(FOURTH, urls("http://etcd1:2380"))).member(FOURTH))
+                .isPresent();
     }
 
     @Test
     void aMemberMovesToUrlsThatAreItsOwnOrFree() {
         var moved = done(three.move(ETCD1, urls("http://h:1")));
-        assertThat(moved.member(ETCD1))
-                .contains(ClusterMember.unstarted(ETCD1, "etcd1", urls("http://h:1")));
+        assertThat(moved.member(ETCD1)).contains(ClusterMember.unstarted(ETCD1, "etcd1", urls("http://h:1")));
         assertThat(done(three.move(ETCD1, urls("http://etcd1:2380")))).isEqualTo(three);
         assertRefused(three.move(ETCD1, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
         assertRefused(three.move(FOURTH, urls("http://h:1")), Problem.ID_NOT_FOUND);
-        assertRefused(
-                done(three.remove(ETCD1)).move(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
+        assertRefused(done(three.remove(ETCD1)).move(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
     }
 
     @Test
@@ -236,18 +216,14 @@ class MembershipTest {
 
     @Test
     void memberThatIsPresentAndRemovedIsRefused() {
-        assertThatThrownBy(() ->
-                        new Membership(
-                                three.clusterId(), three.byId(), HashTreePSet.singleton(ETCD1)))
+        assertThatThrownBy(() -> new Membership(three.clusterId(), three.byId(), HashTreePSet.singleton(ETCD1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("member ade526d28b1f92f7 is removed and can't be present");
     }
 
     @Test
     void equalMembersMakeEqualValues() {
-        var rebuilt =
-                new Membership(
-                        three.clusterId(), TreePMap.from(three.byId()), HashTreePSet.empty());
+        var rebuilt = new Membership(three.clusterId(), TreePMap.from(three.byId()), HashTreePSet.empty());
 
         assertThat(rebuilt).isEqualTo(three).hasSameHashCodeAs(three);
     }

@@ -17,13 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** etcd 3.4.23 was tried with the same files; docs/etcd.md lists the differences. */
 class ConfigFileTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void keysCountAsTheirFlags() throws Exception {
-        var byFile =
-                run(
-                        """
+        var byFile = run("""
                         # a comment
                         name: 'x'
                         data-dir: /d
@@ -38,18 +37,17 @@ class ConfigFileTest {
                           cert-file:
                           client-cert-auth: false
                         """);
-        var byFlags =
-                run(
-                        "",
-                        Map.of(),
-                        "--name=x",
-                        "--data-dir=/d",
-                        "--snapshot-count=10000",
-                        "--listen-client-urls=http://127.0.0.1:1,http://127.0.0.1:2",
-                        "--advertise-client-urls=http://h:1",
-                        "--initial-cluster=x=http://localhost:2380",
-                        "--strict-reconfig-check=false",
-                        "--cors=http://a.example");
+        var byFlags = run(
+                "",
+                Map.of(),
+                "--name=x",
+                "--data-dir=/d",
+                "--snapshot-count=10000",
+                "--listen-client-urls=http://127.0.0.1:1,http://127.0.0.1:2",
+                "--advertise-client-urls=http://h:1",
+                "--initial-cluster=x=http://localhost:2380",
+                "--strict-reconfig-check=false",
+                "--cors=http://a.example");
 
         assertThat(byFile).isEqualTo(byFlags);
     }
@@ -109,14 +107,13 @@ class ConfigFileTest {
                 """;
 
         assertThat(run(sample).config())
-                .isEqualTo(
-                        run(
-                                        "",
-                                        Map.of(),
-                                        "--snapshot-count=10000",
-                                        "--strict-reconfig-check=false",
-                                        "--auto-compaction-retention=1")
-                                .config());
+                .isEqualTo(run(
+                                "",
+                                Map.of(),
+                                "--snapshot-count=10000",
+                                "--strict-reconfig-check=false",
+                                "--auto-compaction-retention=1")
+                        .config());
     }
 
     @ParameterizedTest
@@ -155,10 +152,8 @@ class ConfigFileTest {
     @Test
     void aKeyOfAnotherVersionIsAWarningUnlessSomebodyReliesOnIt() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
-                .containsExactly(
-                        "--memory-mlock has no effect: it belongs to another version of etcd.");
-        assertThat(refused("tls-min-version: TLS1.3").line())
-                .contains("--tls-min-version can't be used");
+                .containsExactly("--memory-mlock has no effect: it belongs to another version of etcd.");
+        assertThat(refused("tls-min-version: TLS1.3").line()).contains("--tls-min-version can't be used");
         assertThat(refused("client-transport-security: {ca-file: x}").line())
                 .contains("--ca-file can't be used", "--trusted-ca-file");
     }
@@ -166,7 +161,8 @@ class ConfigFileTest {
     @Test
     void theNameInAMembersCertificateMayBeAList() throws Exception {
         assertThat(run(peerTls("[a]")).config()).isEqualTo(run(peerTls("a")).config());
-        assertThat(run(peerTls("[a, b]")).config()).isEqualTo(run(peerTls("'a,b'")).config());
+        assertThat(run(peerTls("[a, b]")).config())
+                .isEqualTo(run(peerTls("'a,b'")).config());
     }
 
     private static String peerTls(String allowed) {
@@ -192,8 +188,7 @@ class ConfigFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"false", "F", "n", "No", "OFF", "'off'"})
     void switchesTakeTheWordsOfYamlToo(String word) throws Exception {
-        assertThat(run("enable-v2: " + word).config().access().v2Api())
-                .isEqualTo(NodeConfig.V2Api.OFF);
+        assertThat(run("enable-v2: " + word).config().access().v2Api()).isEqualTo(NodeConfig.V2Api.OFF);
     }
 
     @Test
@@ -215,15 +210,11 @@ class ConfigFileTest {
 
     @Test
     void aliasIsAReference() throws Exception {
-        assertThat(
-                        refused(
-                                        """
+        assertThat(refused("""
                                         client-transport-security: &tls
                                           auto-tls: true
                                         peer-transport-security: *tls
-                                        """)
-                                .line())
-                .contains("--auto-tls can't be used");
+                                        """).line()).contains("--auto-tls can't be used");
     }
 
     @Test
@@ -240,37 +231,25 @@ class ConfigFileTest {
                 .extracting(NodeUrl::text)
                 .containsExactly("http://localhost:2379");
         assertThat(run.warnings())
-                .containsExactly(
-                        file()
-                                + " has no advertise-client-urls: clients are told http://localhost:2379.");
+                .containsExactly(file() + " has no advertise-client-urls: clients are told http://localhost:2379.");
     }
 
     @Test
     void flagsAndVariablesBesideAFileAreIgnoredWithOneWarning() throws Exception {
-        var run =
-                run(
-                        "name: x",
-                        Map.of(
-                                "ETCD_DATA_DIR",
-                                "/d",
-                                "ETCD_NAME",
-                                "y",
-                                "ETCD_NAM",
-                                "z",
-                                "HOME",
-                                "/"),
-                        "--name=y",
-                        "--max-wals=8",
-                        "--auto-tls",
-                        "--config-file",
-                        file().toString());
+        var run = run(
+                "name: x",
+                Map.of("ETCD_DATA_DIR", "/d", "ETCD_NAME", "y", "ETCD_NAM", "z", "HOME", "/"),
+                "--name=y",
+                "--max-wals=8",
+                "--auto-tls",
+                "--config-file",
+                file().toString());
 
         assertThat(run.config()).isEqualTo(run("", Map.of(), "--name=x").config());
         assertThat(run.warnings())
-                .containsExactly(
-                        "All settings come from "
-                                + file()
-                                + ", ignored are --name, --max-wals, --auto-tls, ETCD_DATA_DIR, ETCD_NAME.");
+                .containsExactly("All settings come from "
+                        + file()
+                        + ", ignored are --name, --max-wals, --auto-tls, ETCD_DATA_DIR, ETCD_NAME.");
     }
 
     @Test
@@ -278,12 +257,12 @@ class ConfigFileTest {
         write("name: x");
         var variables = Map.of("ETCD_CONFIG_FILE", file().toString());
 
-        assertThat(((Invocation.Run) Invocation.of(List.of(), variables)).config().name())
+        assertThat(((Invocation.Run) Invocation.of(List.of(), variables))
+                        .config()
+                        .name())
                 .isEqualTo("x");
-        var byFlag =
-                catchThrowableOfType(
-                        ConfigException.class,
-                        () -> Invocation.of(List.of("--config-file=/nosuch"), variables));
+        var byFlag = catchThrowableOfType(
+                ConfigException.class, () -> Invocation.of(List.of("--config-file=/nosuch"), variables));
         assertThat(byFlag.line()).contains("open /nosuch: no such file or directory");
     }
 
@@ -291,16 +270,10 @@ class ConfigFileTest {
     void wordsThatCannotBeParsedAreRefusedBesideAFileToo() throws Exception {
         write("name: x");
 
-        assertThat(
-                        catchThrowableOfType(
-                                        ConfigException.class,
-                                        () ->
-                                                Invocation.of(
-                                                        List.of(
-                                                                "--config-file=" + file(),
-                                                                "--nosuch"),
-                                                        Map.of()))
-                                .exitStatus())
+        assertThat(catchThrowableOfType(
+                                ConfigException.class,
+                                () -> Invocation.of(List.of("--config-file=" + file(), "--nosuch"), Map.of()))
+                        .exitStatus())
                 .isEqualTo(2);
     }
 
@@ -341,12 +314,7 @@ class ConfigFileTest {
         var refused = refused(text.replace('~', '\n'));
 
         assertThat(refused.line())
-                .isEqualTo(
-                        "error verifying flags, "
-                                + file()
-                                + ": "
-                                + reason
-                                + " See 'e3fx node --help'.");
+                .isEqualTo("error verifying flags, " + file() + ": " + reason + " See 'e3fx node --help'.");
         assertThat(refused.exitStatus()).isEqualTo(1);
     }
 
@@ -363,8 +331,7 @@ class ConfigFileTest {
     void fileThatCannotBeReadIsOneLine() {
         assertThat(refusedFile(Path.of("/nosuch/x.yml")).line())
                 .contains("flags, open /nosuch/x.yml: no such file or directory.");
-        assertThat(refusedFile(folder).line())
-                .contains("flags, read " + folder + ": is a directory.");
+        assertThat(refusedFile(folder).line()).contains("flags, read " + folder + ": is a directory.");
     }
 
     @Test
@@ -429,7 +396,6 @@ class ConfigFileTest {
 
     private static ConfigException refusedFile(Path file) {
         return catchThrowableOfType(
-                ConfigException.class,
-                () -> Invocation.of(List.of("--config-file=" + file), Map.of()));
+                ConfigException.class, () -> Invocation.of(List.of("--config-file=" + file), Map.of()));
     }
 }

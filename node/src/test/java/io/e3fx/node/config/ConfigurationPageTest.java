@@ -17,27 +17,25 @@ class ConfigurationPageTest {
 
     @Test
     void tableOnThePageIsTheTableOfFlags() throws Exception {
-        List<String> onPage =
-                Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| `")).toList();
+        List<String> onPage = Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("| `"))
+                .toList();
 
         assertThat(onPage)
-                .containsExactlyElementsOf(
-                        Flags.ALL.stream()
-                                .filter(flag -> !(flag.treatment() instanceof OfAnotherVersion))
-                                .map(ConfigurationPageTest::row)
-                                .toList());
+                .containsExactlyElementsOf(Flags.ALL.stream()
+                        .filter(flag -> !(flag.treatment() instanceof OfAnotherVersion))
+                        .map(ConfigurationPageTest::row)
+                        .toList());
     }
 
     private static String row(Flag<?> flag) {
         String defaultText = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
-        String meaningAndStatus =
-                switch (flag.treatment()) {
-                    case Used used -> used.help() + " | works";
-                    case WithoutEffect without ->
-                            "No effect: " + without.reason() + ". | accepted with a warning";
-                    case OfAnotherVersion _ -> throw new IllegalArgumentException(flag.name());
-                    case Refused refused -> "Not possible: " + refused.reason() + ". | refused";
-                };
+        String meaningAndStatus = switch (flag.treatment()) {
+            case Used used -> used.help() + " | works";
+            case WithoutEffect without -> "No effect: " + without.reason() + ". | accepted with a warning";
+            case OfAnotherVersion _ -> throw new IllegalArgumentException(flag.name());
+            case Refused refused -> "Not possible: " + refused.reason() + ". | refused";
+        };
         return "| `%s` | %s | %s |".formatted(flag.name(), defaultText, meaningAndStatus);
     }
 }

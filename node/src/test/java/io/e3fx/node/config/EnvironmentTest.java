@@ -15,24 +15,21 @@ class EnvironmentTest {
 
     @Test
     void variablesCountAsTheirFlags() throws Exception {
-        var byVariables =
-                run(
-                        Map.of(
-                                "ETCD_NAME", "x",
-                                "ETCD_DATA_DIR", "/d",
-                                "ETCD_LISTEN_CLIENT_URLS", "http://127.0.0.1:1",
-                                "ETCD_ADVERTISE_CLIENT_URLS", "http://h:1",
-                                "ETCD_STRICT_RECONFIG_CHECK", "f",
-                                "ETCD_ELECTION_TIMEOUT", "2000"));
-        var byFlags =
-                run(
-                        Map.of(),
-                        "--name=x",
-                        "--data-dir=/d",
-                        "--listen-client-urls=http://127.0.0.1:1",
-                        "--advertise-client-urls=http://h:1",
-                        "--strict-reconfig-check=f",
-                        "--election-timeout=2000");
+        var byVariables = run(Map.of(
+                "ETCD_NAME", "x",
+                "ETCD_DATA_DIR", "/d",
+                "ETCD_LISTEN_CLIENT_URLS", "http://127.0.0.1:1",
+                "ETCD_ADVERTISE_CLIENT_URLS", "http://h:1",
+                "ETCD_STRICT_RECONFIG_CHECK", "f",
+                "ETCD_ELECTION_TIMEOUT", "2000"));
+        var byFlags = run(
+                Map.of(),
+                "--name=x",
+                "--data-dir=/d",
+                "--listen-client-urls=http://127.0.0.1:1",
+                "--advertise-client-urls=http://h:1",
+                "--strict-reconfig-check=f",
+                "--election-timeout=2000");
 
         assertThat(byVariables).isEqualTo(byFlags);
     }
@@ -57,16 +54,12 @@ class EnvironmentTest {
     @Test
     void flagAndItsVariableTogetherAreFatalEvenWhereTheVariableIsEmptyOrBroken() {
         for (String value : List.of("x", "", "a\nb")) {
-            var refused =
-                    refused(
-                            Map.of("ETCD_NAME", value, "ETCD_HEARTBEAT_INTERVAL", "abc"),
-                            "--name=y");
+            var refused = refused(Map.of("ETCD_NAME", value, "ETCD_HEARTBEAT_INTERVAL", "abc"), "--name=y");
 
             assertThat(refused.line())
-                    .isEqualTo(
-                            "conflicting environment variable \"ETCD_NAME\" is shadowed by"
-                                    + " corresponding command-line flag (either unset environment"
-                                    + " variable or disable flag)");
+                    .isEqualTo("conflicting environment variable \"ETCD_NAME\" is shadowed by"
+                            + " corresponding command-line flag (either unset environment"
+                            + " variable or disable flag)");
             assertThat(refused.exitStatus()).isEqualTo(1);
         }
     }
@@ -87,8 +80,7 @@ class EnvironmentTest {
     void whatIsWrongInAVariableEndsWithStatus1(String variable, String value, String reason) {
         var refused = refused(Map.of(variable, value));
 
-        assertThat(refused.line())
-                .isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
+        assertThat(refused.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
         assertThat(refused.exitStatus()).isEqualTo(1);
     }
 
@@ -100,15 +92,14 @@ class EnvironmentTest {
 
     @Test
     void unknownVariableIsOneWarningWithoutItsValue() throws Exception {
-        assertThat(
-                        run(Map.of(
-                                        "ETCD_NAM", "secret",
-                                        "ETCD_LISTEN_CLIENT_URL", "",
-                                        "ETCD_VERSION", "3.4.23",
-                                        "ETCDCTL_API", "2",
-                                        "ETCD", "x",
-                                        "PATH", "/bin"))
-                                .warnings())
+        assertThat(run(Map.of(
+                                "ETCD_NAM", "secret",
+                                "ETCD_LISTEN_CLIENT_URL", "",
+                                "ETCD_VERSION", "3.4.23",
+                                "ETCDCTL_API", "2",
+                                "ETCD", "x",
+                                "PATH", "/bin"))
+                        .warnings())
                 .containsExactly(
                         "unrecognized environment variable ETCD_LISTEN_CLIENT_URL (the nearest is ETCD_LISTEN_CLIENT_URLS).",
                         "unrecognized environment variable ETCD_NAM (the nearest is ETCD_NAME).",
@@ -118,8 +109,7 @@ class EnvironmentTest {
     @Test
     void variableWithoutEffectIsOneWarning() throws Exception {
         assertThat(run(Map.of("ETCD_MAX_WALS", "7")).warnings())
-                .containsExactly(
-                        "--max-wals has no effect: this node looks after the files of its log itself.");
+                .containsExactly("--max-wals has no effect: this node looks after the files of its log itself.");
     }
 
     @Test
@@ -130,13 +120,11 @@ class EnvironmentTest {
         assertThat(Invocation.of(List.of("--version"), broken)).isEqualTo(new Invocation.Version());
     }
 
-    private static Invocation.Run run(Map<String, String> variables, String... words)
-            throws ConfigException {
+    private static Invocation.Run run(Map<String, String> variables, String... words) throws ConfigException {
         return (Invocation.Run) Invocation.of(List.of(words), variables);
     }
 
     private static ConfigException refused(Map<String, String> variables, String... words) {
-        return catchThrowableOfType(
-                ConfigException.class, () -> Invocation.of(List.of(words), variables));
+        return catchThrowableOfType(ConfigException.class, () -> Invocation.of(List.of(words), variables));
     }
 }

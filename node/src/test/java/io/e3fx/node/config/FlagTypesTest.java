@@ -14,8 +14,7 @@ class FlagTypesTest {
     void countGoesFromZeroToTheLargestLong() throws Exception {
         assertThat(FlagTypes.COUNT.parse("0")).isZero();
         assertThat(FlagTypes.COUNT.parse("9223372036854775807")).isEqualTo(Long.MAX_VALUE);
-        assertThatThrownBy(() -> FlagTypes.COUNT.parse("9223372036854775808"))
-                .hasMessage("value out of range");
+        assertThatThrownBy(() -> FlagTypes.COUNT.parse("9223372036854775808")).hasMessage("value out of range");
     }
 
     @ParameterizedTest

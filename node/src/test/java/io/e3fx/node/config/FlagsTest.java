@@ -29,10 +29,7 @@ class FlagsTest {
     @Test
     void noFlagWithTheDefaultOfAnotherTreatmentStopsTheNode() throws Exception {
         for (Flag<?> flag : OtherFlags.ALL) {
-            assertThat(
-                            Invocation.of(
-                                    List.of("--" + flag.name() + "=" + flag.defaultText()),
-                                    Map.of()))
+            assertThat(Invocation.of(List.of("--" + flag.name() + "=" + flag.defaultText()), Map.of()))
                     .as(flag.name())
                     .isInstanceOf(Invocation.Run.class);
         }
@@ -42,21 +39,17 @@ class FlagsTest {
     void helpShowsEachFlagWithAnEffectAndItsDefault() {
         for (Flag<?> flag : Flags.ALL) {
             String line = "\n  --" + flag.name() + " '" + flag.defaultText() + "'\n";
-            assertThat(Usage.help().contains(line))
-                    .as(flag.name())
-                    .isEqualTo(flag.treatment() instanceof Used);
+            assertThat(Usage.help().contains(line)).as(flag.name()).isEqualTo(flag.treatment() instanceof Used);
         }
     }
 
     @Test
     void helpFitsIntoAWideTerminal() {
-        assertThat(Usage.help().lines())
-                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+        assertThat(Usage.help().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     }
 
     @Test
     void versionBeginsWithTheApiLevel() {
-        assertThat(Usage.version("3.5.30", "1.2.3"))
-                .isEqualTo("etcd Version: 3.5.30\ne3fx Version: 1.2.3\n");
+        assertThat(Usage.version("3.5.30", "1.2.3")).isEqualTo("etcd Version: 3.5.30\ne3fx Version: 1.2.3\n");
     }
 }

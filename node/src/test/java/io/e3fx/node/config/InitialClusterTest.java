@@ -15,7 +15,8 @@ class InitialClusterTest {
 
     @Test
     void membersKeepTheOrderInWhichTheyWereGiven() throws Exception {
-        assertThat(of("c=http://c:1,a=http://a:1,b=http://b:1", "a", "http://a:1").peerUrlsByName())
+        assertThat(of("c=http://c:1,a=http://a:1,b=http://b:1", "a", "http://a:1")
+                        .peerUrlsByName())
                 .containsExactly(
                         entry("c", List.of(http("c", 1))),
                         entry("a", List.of(http("a", 1))),
@@ -24,16 +25,9 @@ class InitialClusterTest {
 
     @Test
     void memberWithSeveralUrlsIsNamedSeveralTimes() throws Exception {
-        assertThat(
-                        of(
-                                        "a=http://a:2,b=http://b:1,a=http://a:1",
-                                        "a",
-                                        "http://a:1",
-                                        "http://a:2")
-                                .peerUrlsByName())
-                .containsExactly(
-                        entry("a", List.of(http("a", 1), http("a", 2))),
-                        entry("b", List.of(http("b", 1))));
+        assertThat(of("a=http://a:2,b=http://b:1,a=http://a:1", "a", "http://a:1", "http://a:2")
+                        .peerUrlsByName())
+                .containsExactly(entry("a", List.of(http("a", 1), http("a", 2))), entry("b", List.of(http("b", 1))));
     }
 
     @Test

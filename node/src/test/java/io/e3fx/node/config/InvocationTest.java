@@ -33,135 +33,104 @@ class InvocationTest {
 
     @Test
     void withoutFlagsEverythingHasEtcdsDefault() throws Exception {
-        var expected =
-                new NodeConfig(
-                        "default",
-                        new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT),
-                        new Storage(
-                                Path.of("default.etcd"),
-                                Optional.empty(),
-                                100_000,
-                                5,
-                                Optional.empty()),
-                        new Cluster(
-                                new InitialCluster(
-                                        "default=http://localhost:2380",
-                                        "default",
-                                        DEFAULT_PEER,
-                                        Scheme.HTTP),
-                                "etcd-cluster",
-                                ClusterState.NEW,
-                                Reconfiguration.STRICT,
-                                Duration.ofMillis(100),
-                                Duration.ofSeconds(1)),
-                        new Access(
-                                List.of("*"),
-                                List.of("*"),
-                                Optional.empty(),
-                                Optional.empty(),
-                                V2Api.SERVED,
-                                new V3Api(
-                                        Gateway.SERVED,
-                                        128,
-                                        1_572_864,
-                                        0,
-                                        new Retention.Everything())),
-                        new Operation(
-                                new StandardInput.Ignored(),
-                                NodeConfig.FaultOrders.REFUSED,
-                                new Logging(LogLevel.INFO, List.of(Standard.ERROR))));
+        var expected = new NodeConfig(
+                "default",
+                new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT),
+                new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty()),
+                new Cluster(
+                        new InitialCluster("default=http://localhost:2380", "default", DEFAULT_PEER, Scheme.HTTP),
+                        "etcd-cluster",
+                        ClusterState.NEW,
+                        Reconfiguration.STRICT,
+                        Duration.ofMillis(100),
+                        Duration.ofSeconds(1)),
+                new Access(
+                        List.of("*"),
+                        List.of("*"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        V2Api.SERVED,
+                        new V3Api(Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything())),
+                new Operation(
+                        new StandardInput.Ignored(),
+                        NodeConfig.FaultOrders.REFUSED,
+                        new Logging(LogLevel.INFO, List.of(Standard.ERROR))));
 
-        assertThat(Invocation.of(List.of(), Map.of()))
-                .isEqualTo(new Invocation.Run(expected, List.of()));
+        assertThat(Invocation.of(List.of(), Map.of())).isEqualTo(new Invocation.Run(expected, List.of()));
     }
 
     @Test
     void everyFlagHasItsPlaceInTheConfig() throws Exception {
-        var expected =
-                new NodeConfig(
-                        "etcd2",
-                        new Urls(
-                                List.of(http("0.0.0.0", 2380)),
-                                List.of(http("127.0.0.1", 2379), http("::1", 2379)),
+        var expected = new NodeConfig(
+                "etcd2",
+                new Urls(
+                        List.of(http("0.0.0.0", 2380)),
+                        List.of(http("127.0.0.1", 2379), http("::1", 2379)),
+                        List.of(http("etcd2", 2380)),
+                        List.of(http("etcd2", 2379))),
+                new Storage(
+                        Path.of("/data/2"), Optional.of(Path.of("/wal/2")), 5000, 7, Optional.of(Path.of("/saved"))),
+                new Cluster(
+                        new InitialCluster(
+                                "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380",
+                                "etcd2",
                                 List.of(http("etcd2", 2380)),
-                                List.of(http("etcd2", 2379))),
-                        new Storage(
-                                Path.of("/data/2"),
-                                Optional.of(Path.of("/wal/2")),
-                                5000,
-                                7,
-                                Optional.of(Path.of("/saved"))),
-                        new Cluster(
-                                new InitialCluster(
-                                        "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380",
-                                        "etcd2",
-                                        List.of(http("etcd2", 2380)),
-                                        Scheme.HTTP),
-                                "other-token",
-                                ClusterState.EXISTING,
-                                Reconfiguration.ANY,
-                                Duration.ofMillis(50),
-                                Duration.ofMillis(500)),
-                        new Access(
-                                List.of("https://a.example", "http://b.example:8080"),
-                                List.of("x", "y"),
-                                Optional.empty(),
-                                Optional.empty(),
-                                V2Api.OFF,
-                                new V3Api(
-                                        Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50))),
-                        new Operation(
-                                new StandardInput.EndsNode(Optional.of(Path.of("/run/stay"))),
-                                NodeConfig.FaultOrders.TAKEN,
-                                new Logging(
-                                        LogLevel.WARN,
-                                        List.of(
-                                                Standard.OUTPUT,
-                                                new LogOutput.File(Path.of("/log/2"))))));
+                                Scheme.HTTP),
+                        "other-token",
+                        ClusterState.EXISTING,
+                        Reconfiguration.ANY,
+                        Duration.ofMillis(50),
+                        Duration.ofMillis(500)),
+                new Access(
+                        List.of("https://a.example", "http://b.example:8080"),
+                        List.of("x", "y"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        V2Api.OFF,
+                        new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50))),
+                new Operation(
+                        new StandardInput.EndsNode(Optional.of(Path.of("/run/stay"))),
+                        NodeConfig.FaultOrders.TAKEN,
+                        new Logging(LogLevel.WARN, List.of(Standard.OUTPUT, new LogOutput.File(Path.of("/log/2"))))));
 
-        assertThat(
-                        config(
-                                "--name=etcd2",
-                                "--data-dir=/data/2",
-                                "--wal-dir=/wal/2",
-                                "--snapshot-count=5000",
-                                "--max-snapshots=7",
-                                "--enable-grpc-gateway=false",
-                                "--max-txn-ops=256",
-                                "--max-request-bytes=1000",
-                                "--quota-backend-bytes=2000",
-                                "--auto-compaction-mode=revision",
-                                "--auto-compaction-retention=50",
-                                "--log-level=warn",
-                                "--log-outputs=stdout,/log/2,stdout",
-                                "--heartbeat-interval=50",
-                                "--election-timeout=500",
-                                "--listen-peer-urls=http://0.0.0.0:2380",
-                                "--listen-client-urls=http://[::1]:2379,http://127.0.0.1:2379",
-                                "--initial-advertise-peer-urls=http://etcd2:2380",
-                                "--advertise-client-urls=http://etcd2:2379",
-                                "--initial-cluster=etcd1=http://etcd1:2380,etcd2=http://etcd2:2380",
-                                "--initial-cluster-token=other-token",
-                                "--initial-cluster-state=existing",
-                                "--strict-reconfig-check=false",
-                                "--enable-v2=false",
-                                "--cors=https://A.example,http://b.example:8080",
-                                "--host-whitelist=x, y",
-                                "--initial-snapshot=/saved",
-                                "--exit-on-stdin-close",
-                                "--stay-file=/run/stay",
-                                "--fault-injection"))
+        assertThat(config(
+                        "--name=etcd2",
+                        "--data-dir=/data/2",
+                        "--wal-dir=/wal/2",
+                        "--snapshot-count=5000",
+                        "--max-snapshots=7",
+                        "--enable-grpc-gateway=false",
+                        "--max-txn-ops=256",
+                        "--max-request-bytes=1000",
+                        "--quota-backend-bytes=2000",
+                        "--auto-compaction-mode=revision",
+                        "--auto-compaction-retention=50",
+                        "--log-level=warn",
+                        "--log-outputs=stdout,/log/2,stdout",
+                        "--heartbeat-interval=50",
+                        "--election-timeout=500",
+                        "--listen-peer-urls=http://0.0.0.0:2380",
+                        "--listen-client-urls=http://[::1]:2379,http://127.0.0.1:2379",
+                        "--initial-advertise-peer-urls=http://etcd2:2380",
+                        "--advertise-client-urls=http://etcd2:2379",
+                        "--initial-cluster=etcd1=http://etcd1:2380,etcd2=http://etcd2:2380",
+                        "--initial-cluster-token=other-token",
+                        "--initial-cluster-state=existing",
+                        "--strict-reconfig-check=false",
+                        "--enable-v2=false",
+                        "--cors=https://A.example,http://b.example:8080",
+                        "--host-whitelist=x, y",
+                        "--initial-snapshot=/saved",
+                        "--exit-on-stdin-close",
+                        "--stay-file=/run/stay",
+                        "--fault-injection"))
                 .isEqualTo(expected);
     }
 
     @Test
     void oneDashOrTwoAndEqualsOrBlankAreTheSame() throws Exception {
         for (var words :
-                List.of(
-                        List.of("-name", "x"),
-                        List.of("--name", "x"),
-                        List.of("-name=x"),
-                        List.of("--name=x"))) {
+                List.of(List.of("-name", "x"), List.of("--name", "x"), List.of("-name=x"), List.of("--name=x"))) {
             assertThat(config(words.toArray(String[]::new)).name()).isEqualTo("x");
         }
     }
@@ -200,8 +169,7 @@ class InvocationTest {
 
     @Test
     void dataDirectoryAndInitialClusterFollowTheName() throws Exception {
-        var config =
-                config("--name", "x", "--initial-advertise-peer-urls", "http://h:2,http://h:1");
+        var config = config("--name", "x", "--initial-advertise-peer-urls", "http://h:2,http://h:1");
 
         assertThat(config.storage().dataDir()).isEqualTo(Path.of("x.etcd"));
         assertThat(config.cluster().initial().text()).isEqualTo("x=http://h:1,x=http://h:2");
@@ -211,25 +179,23 @@ class InvocationTest {
 
     @Test
     void emptyTextMeansTheDefault() throws Exception {
-        assertThat(
-                        config(
-                                "--data-dir=",
-                                "--wal-dir=",
-                                "--listen-peer-urls=",
-                                "--initial-advertise-peer-urls=",
-                                "--advertise-client-urls=",
-                                "--cors=",
-                                "--host-whitelist=",
-                                "--snapshot-count=0"))
+        assertThat(config(
+                        "--data-dir=",
+                        "--wal-dir=",
+                        "--listen-peer-urls=",
+                        "--initial-advertise-peer-urls=",
+                        "--advertise-client-urls=",
+                        "--cors=",
+                        "--host-whitelist=",
+                        "--snapshot-count=0"))
                 .isEqualTo(config());
     }
 
     @Test
     void sameUrlTwiceCountsOnce() throws Exception {
-        assertThat(
-                        config("--listen-peer-urls", "http://localhost:1,http://localhost:1")
-                                .urls()
-                                .listenPeer())
+        assertThat(config("--listen-peer-urls", "http://localhost:1,http://localhost:1")
+                        .urls()
+                        .listenPeer())
                 .containsExactly(http("localhost", 1));
     }
 
@@ -244,7 +210,8 @@ class InvocationTest {
     @Test
     void timesAreTakenUpToTheirLimits() throws Exception {
         var shortest = config("--heartbeat-interval=1", "--election-timeout=5").cluster();
-        var longest = config("--heartbeat-interval=10000", "--election-timeout=50000").cluster();
+        var longest =
+                config("--heartbeat-interval=10000", "--election-timeout=50000").cluster();
 
         assertThat(shortest.electionTimeout()).isEqualTo(Duration.ofMillis(5));
         assertThat(longest.heartbeatInterval()).isEqualTo(Duration.ofSeconds(10));
@@ -259,9 +226,8 @@ class InvocationTest {
 
     @Test
     void flagWithoutEffectIsAcceptedWithOneWarning() throws Exception {
-        assertThat(
-                        run("--max-wals", "7", "--auth-token=jwt", "--max-wals=8", "--logger=zap")
-                                .warnings())
+        assertThat(run("--max-wals", "7", "--auth-token=jwt", "--max-wals=8", "--logger=zap")
+                        .warnings())
                 .containsExactly(
                         "--max-wals has no effect: this node looks after the files of its log itself.",
                         "--auth-token has no effect: the v3 API works in its own way in this node.",
@@ -270,16 +236,15 @@ class InvocationTest {
 
     @Test
     void refusedFlagIsAcceptedWithItsDefault() throws Exception {
-        assertThat(
-                        run(
-                                        "--auto-tls=false",
-                                        "--client-cert-auth=F",
-                                        "--cert-file=",
-                                        "--proxy",
-                                        "off",
-                                        "--discovery=",
-                                        "--force-new-cluster=false")
-                                .warnings())
+        assertThat(run(
+                                "--auto-tls=false",
+                                "--client-cert-auth=F",
+                                "--cert-file=",
+                                "--proxy",
+                                "off",
+                                "--discovery=",
+                                "--force-new-cluster=false")
+                        .warnings())
                 .isEmpty();
     }
 
@@ -289,24 +254,21 @@ class InvocationTest {
                 .isEqualTo(LogLevel.DEBUG);
         assertThat(config("--log-output=stdout").operation().logging().outputs())
                 .containsExactly(Standard.OUTPUT);
-        assertThat(
-                        config("--log-output=stdout", "--log-outputs=stderr")
-                                .operation()
-                                .logging()
-                                .outputs())
+        assertThat(config("--log-output=stdout", "--log-outputs=stderr")
+                        .operation()
+                        .logging()
+                        .outputs())
                 .containsExactly(Standard.ERROR);
-        assertThat(
-                        config("--log-output=stderr", "--log-outputs=stdout")
-                                .operation()
-                                .logging()
-                                .outputs())
+        assertThat(config("--log-output=stderr", "--log-outputs=stdout")
+                        .operation()
+                        .logging()
+                        .outputs())
                 .containsExactly(Standard.OUTPUT);
     }
 
     @Test
     void zeroSnapshotsMeansAll() throws Exception {
-        assertThat(config("--max-snapshots=0").storage().keptSnapshots())
-                .isEqualTo(Integer.MAX_VALUE);
+        assertThat(config("--max-snapshots=0").storage().keptSnapshots()).isEqualTo(Integer.MAX_VALUE);
         assertThat(config("--max-snapshots=99999999999").storage().keptSnapshots())
                 .isEqualTo(Integer.MAX_VALUE);
     }
@@ -322,8 +284,7 @@ class InvocationTest {
     void versionIsAskedForEvenWhereTheOtherFlagsDontGoTogether() throws Exception {
         assertThat(Invocation.of(List.of("--version", "--heartbeat-interval", "0"), Map.of()))
                 .isEqualTo(new Invocation.Version());
-        assertThat(Invocation.of(List.of("--version=false"), Map.of()))
-                .isInstanceOf(Invocation.Run.class);
+        assertThat(Invocation.of(List.of("--version=false"), Map.of())).isInstanceOf(Invocation.Run.class);
     }
 
     private static NodeUrl http(String host, int port) {

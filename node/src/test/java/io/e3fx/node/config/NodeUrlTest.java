@@ -13,23 +13,14 @@ class NodeUrlTest {
 
     @Test
     void schemeHostAndPortAreRead() throws Exception {
-        assertThat(NodeUrl.parse("http://etcd1:2380"))
-                .isEqualTo(new NodeUrl(Scheme.HTTP, "etcd1", 2380));
+        assertThat(NodeUrl.parse("http://etcd1:2380")).isEqualTo(new NodeUrl(Scheme.HTTP, "etcd1", 2380));
         assertThat(NodeUrl.parse("https://[::1]:1")).isEqualTo(new NodeUrl(Scheme.HTTPS, "::1", 1));
-        assertThat(NodeUrl.parse("unix://localhost:0"))
-                .isEqualTo(new NodeUrl(Scheme.UNIX, "localhost", 0));
-        assertThat(NodeUrl.parse("unixs://localhost:65535"))
-                .isEqualTo(new NodeUrl(Scheme.UNIXS, "localhost", 65535));
+        assertThat(NodeUrl.parse("unix://localhost:0")).isEqualTo(new NodeUrl(Scheme.UNIX, "localhost", 0));
+        assertThat(NodeUrl.parse("unixs://localhost:65535")).isEqualTo(new NodeUrl(Scheme.UNIXS, "localhost", 65535));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "http://my_host:1",
-                "http://[FE80::1]:1",
-                "http://Host.example-domain.org:80",
-                "http://:1"
-            })
+    @ValueSource(strings = {"http://my_host:1", "http://[FE80::1]:1", "http://Host.example-domain.org:80", "http://:1"})
     void textIsWhatWasGiven(String text) throws Exception {
         assertThat(NodeUrl.parse(text).text()).isEqualTo(text);
     }
@@ -84,9 +75,7 @@ class NodeUrlTest {
 
     @Test
     void portOutsideItsRangeCannotBe() {
-        assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", -1))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", 65536))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", -1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", 65536)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -59,8 +59,7 @@ class RefusedInvocationTest {
     void whatCannotBeParsedEndsWithStatus2AndPointsToTheHelp(String words, String message) {
         var refused = refused(words.split(" "));
 
-        assertThat(refused.line())
-                .isEqualTo(message.replace("``", "") + ". See 'e3fx node --help'.");
+        assertThat(refused.line()).isEqualTo(message.replace("``", "") + ". See 'e3fx node --help'.");
         assertThat(refused.exitStatus()).isEqualTo(2);
     }
 
@@ -99,8 +98,7 @@ class RefusedInvocationTest {
     void whatDoesNotGoTogetherEndsWithStatus1(String words, String reason) {
         var refused = refused(words.split(" "));
 
-        assertThat(refused.line())
-                .isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
+        assertThat(refused.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
         assertThat(refused.exitStatus()).isEqualTo(1);
     }
 
@@ -122,33 +120,28 @@ class RefusedInvocationTest {
     void whatSomebodyMayRelyOnAndIsMissingIsRefusedNotIgnored(String word, String reason) {
         var refused = refused(word);
 
-        assertThat(refused.line())
-                .isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
+        assertThat(refused.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
         assertThat(refused.exitStatus()).isEqualTo(1);
     }
 
     @Test
     void firstErrorOnTheLineCounts() {
         assertThat(refused("--snapshot-count=x", "--nosuchflag").line())
-                .isEqualTo(
-                        "invalid value \"x\" for flag -snapshot-count: parse error. See 'e3fx node --help'.");
+                .isEqualTo("invalid value \"x\" for flag -snapshot-count: parse error. See 'e3fx node --help'.");
         assertThat(refused("--nosuchflag", "--help").exitStatus()).isEqualTo(2);
     }
 
     @Test
     void emptyWordIsNoFlag() {
         assertThat(refused("").line())
-                .isEqualTo(
-                        "error verifying flags, '' is not a valid flag. See 'e3fx node --help'.");
+                .isEqualTo("error verifying flags, '' is not a valid flag. See 'e3fx node --help'.");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a\nb", "a\u0000b", "\"\\", "\u001b[2J"})
     void messageStaysOnOneLineWhateverWasGiven(String text) {
-        assertThat(refused("--heartbeat-interval", text).line())
-                .doesNotContainPattern("[\\x00-\\x1f]");
-        assertThat(refused("--listen-peer-urls", text).line())
-                .doesNotContainPattern("[\\x00-\\x1f]");
+        assertThat(refused("--heartbeat-interval", text).line()).doesNotContainPattern("[\\x00-\\x1f]");
+        assertThat(refused("--listen-peer-urls", text).line()).doesNotContainPattern("[\\x00-\\x1f]");
         assertThat(refused(text).line()).doesNotContainPattern("[\\x00-\\x1f]");
         assertThat(refused("--" + text).line()).doesNotContainPattern("[\\x00-\\x1f]");
         assertThat(refused("--cors", text).line()).doesNotContainPattern("[\\x00-\\x1f]");
@@ -161,7 +154,6 @@ class RefusedInvocationTest {
     }
 
     private static ConfigException refused(String... words) {
-        return catchThrowableOfType(
-                ConfigException.class, () -> Invocation.of(List.of(words), Map.of()));
+        return catchThrowableOfType(ConfigException.class, () -> Invocation.of(List.of(words), Map.of()));
     }
 }

@@ -13,8 +13,7 @@ class V3FlagsTest {
     @ParameterizedTest
     @CsvSource({"1, 3600000", "1h30m, 5400000", "1.5s, 1500", "250ms, 250", "+2m, 120000"})
     void periodIsHoursOrATime(String text, long millis) throws Exception {
-        assertThat(retention("periodic", text))
-                .isEqualTo(new Retention.Period(Duration.ofMillis(millis)));
+        assertThat(retention("periodic", text)).isEqualTo(new Retention.Period(Duration.ofMillis(millis)));
     }
 
     @ParameterizedTest
@@ -24,15 +23,7 @@ class V3FlagsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "periodic, 0",
-        "periodic, 0s",
-        "revision, 0",
-        "periodic, ''",
-        "revision, ''",
-        "'', 0",
-        "'', ''"
-    })
+    @CsvSource({"periodic, 0", "periodic, 0s", "revision, 0", "periodic, ''", "revision, ''", "'', 0", "'', ''"})
     void zeroKeepsEverything(String mode, String text) throws Exception {
         assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
         assertThat(run(compaction(mode, text)).warnings()).isEmpty();
@@ -48,8 +39,7 @@ class V3FlagsTest {
         "'', 1",
         "revision, 99999999999999999999"
     })
-    void unusableRetentionDisablesCompactionWithAWarning(String mode, String text)
-            throws Exception {
+    void unusableRetentionDisablesCompactionWithAWarning(String mode, String text) throws Exception {
         assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
         assertThat(run(compaction(mode, text)).warnings())
                 .singleElement()
@@ -61,8 +51,7 @@ class V3FlagsTest {
     @ParameterizedTest
     @CsvSource({"999999999999", "9223372036854775807", "99999999999999999999h"})
     void longPeriodDoesNotOverflow(String text) throws Exception {
-        assertThat(retention("periodic", text))
-                .isEqualTo(new Retention.Period(Duration.ofNanos(Long.MAX_VALUE)));
+        assertThat(retention("periodic", text)).isEqualTo(new Retention.Period(Duration.ofNanos(Long.MAX_VALUE)));
     }
 
     @ParameterizedTest
@@ -81,9 +70,7 @@ class V3FlagsTest {
     }
 
     private static String[] compaction(String mode, String text) {
-        return new String[] {
-            "--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + text
-        };
+        return new String[] {"--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + text};
     }
 
     private static Invocation.Run run(String... flags) throws ConfigException {

@@ -51,9 +51,7 @@ final class FaultsTest {
     @Test
     void refusalGoesBeforeLossAndLossBeforeDelayAndDelaysAddUp() {
         faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
-        faults.begin(
-                new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))),
-                MINUTE);
+        faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
 
         faults.begin(everything(DROP), MINUTE);
@@ -98,8 +96,7 @@ final class FaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT-1S", "PT1H0.001S"})
     void aFaultLastsForALimitedTime(Duration lasting) {
-        assertThatThrownBy(() -> faults.begin(everything(DROP), lasting))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> faults.begin(everything(DROP), lasting)).isInstanceOf(IllegalArgumentException.class);
         assertThat(faults.begin(everything(DROP), Faults.LONGEST)).isTrue();
     }
 

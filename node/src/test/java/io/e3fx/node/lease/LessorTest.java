@@ -119,8 +119,7 @@ class LessorTest {
                 Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
 
         private final InMemoryConsensus member =
-                new InMemoryConsensus(
-                        ONE.members().getFirst().id(), State.founding(ONE), new Deaf());
+                new InMemoryConsensus(ONE.members().getFirst().id(), State.founding(ONE), new Deaf());
         private final Queue<Waiting> waiting = new ArrayDeque<>();
 
         @Override
@@ -131,10 +130,9 @@ class LessorTest {
         @Override
         public <R> CompletableFuture<Committed<R>> propose(Command<R> command) {
             CompletableFuture<Committed<R>> result = new CompletableFuture<>();
-            waiting.add(
-                    new Waiting(
-                            () -> result.complete(member.propose(command).join()),
-                            () -> result.completeExceptionally(new NotCommittedException("no"))));
+            waiting.add(new Waiting(
+                    () -> result.complete(member.propose(command).join()),
+                    () -> result.completeExceptionally(new NotCommittedException("no"))));
             return result;
         }
 

@@ -74,18 +74,16 @@ class AppliedCodecTest {
         Membership some = removing(THREE, low, high);
         Membership same = removing(THREE, high, low);
 
-        assertThat(snapshot(withMembership(oneWay, some)))
-                .containsExactly(snapshot(withMembership(otherWay, same)));
+        assertThat(snapshot(withMembership(oneWay, some))).containsExactly(snapshot(withMembership(otherWay, same)));
     }
 
     @Test
     void learnersAreKept() {
-        State state =
-                State.founding(THREE)
-                        .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
-                        .next()
-                        .apply(new Command.AddLearner(new MemberId(-1), urls("h:9"), NOW))
-                        .next();
+        State state = State.founding(THREE)
+                .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
+                .next()
+                .apply(new Command.AddLearner(new MemberId(-1), urls("h:9"), NOW))
+                .next();
         assertThat(restore(snapshot(state)).state().membership()).isEqualTo(state.membership());
     }
 
@@ -148,24 +146,23 @@ class AppliedCodecTest {
     @Test
     void diskThatCannotBeReadIsNoDamage() {
         byte[] whole = snapshot(small);
-        InputStream failing =
-                new InputStream() {
-                    private int position;
+        InputStream failing = new InputStream() {
+            private int position;
 
-                    @Override
-                    public int read() throws IOException {
-                        if (position == whole.length / 2) {
-                            throw new IOException("the disk fails");
-                        }
-                        return whole[position++] & 0xff;
-                    }
+            @Override
+            public int read() throws IOException {
+                if (position == whole.length / 2) {
+                    throw new IOException("the disk fails");
+                }
+                return whole[position++] & 0xff;
+            }
 
-                    @Override
-                    public int read(byte[] target, int offset, int length) throws IOException {
-                        target[offset] = (byte) read();
-                        return 1;
-                    }
-                };
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                target[offset] = (byte) read();
+                return 1;
+            }
+        };
 
         assertThatThrownBy(() -> AppliedCodec.read(failing, HEAP))
                 .isExactlyInstanceOf(IOException.class)
@@ -175,18 +172,17 @@ class AppliedCodecTest {
     @Test
     void writerFlushesAndLeavesTheTargetOpen() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        OutputStream target =
-                new OutputStream() {
-                    @Override
-                    public void write(int value) {
-                        bytes.write(value);
-                    }
+        OutputStream target = new OutputStream() {
+            @Override
+            public void write(int value) {
+                bytes.write(value);
+            }
 
-                    @Override
-                    public void close() {
-                        throw new AssertionError("closed");
-                    }
-                };
+            @Override
+            public void close() {
+                throw new AssertionError("closed");
+            }
+        };
 
         AppliedCodec.write(small, target);
 
@@ -195,13 +191,12 @@ class AppliedCodecTest {
 
     @Test
     void sourceMayGiveOneByteAtATime() throws IOException {
-        InputStream slow =
-                new ByteArrayInputStream(snapshot(small)) {
-                    @Override
-                    public int read(byte[] target, int offset, int length) {
-                        return super.read(target, offset, Math.min(length, 1));
-                    }
-                };
+        InputStream slow = new ByteArrayInputStream(snapshot(small)) {
+            @Override
+            public int read(byte[] target, int offset, int length) {
+                return super.read(target, offset, Math.min(length, 1));
+            }
+        };
 
         assertThat(AppliedCodec.read(slow, HEAP)).isEqualTo(small);
     }
@@ -209,52 +204,34 @@ class AppliedCodecTest {
     @Test
     void keyOfThousandsOfNamesNeedsNoDeepStack() throws Exception {
         KeyPath deep = KeyPath.of("/d".repeat(3000));
-        Command<?> write =
-                new Command.OfKey(new KeyCommand.Set(deep, value("1"), Expiry.after(5, NOW)), NOW);
-        FutureTask<State> work =
-                new FutureTask<>(
-                        () -> restore(snapshot(State.founding(THREE).apply(write).next())).state());
+        Command<?> write = new Command.OfKey(new KeyCommand.Set(deep, value("1"), Expiry.after(5, NOW)), NOW);
+        FutureTask<State> work = new FutureTask<>(() ->
+                restore(snapshot(State.founding(THREE).apply(write).next())).state());
         new Thread(null, work, "small stack", 192 * 1024).start();
 
         State restored = work.get();
 
-        assertThat(restored.v2().store().due())
-                .containsExactly(new ExpiringKey(NOW.plusSeconds(5), deep));
+        assertThat(restored.v2().store().due()).containsExactly(new ExpiringKey(NOW.plusSeconds(5), deep));
     }
 
     /** Small, with one of everything that a snapshot can hold. */
     private static State everyPart() {
         KeyPath directory = KeyPath.of("/d");
-        List<Command<?>> commands =
-                List.of(
-                        new Command.OfKey(
-                                new KeyCommand.Set(
-                                        directory, new Content.Folder(), Expiry.after(9, NOW)),
-                                NOW),
-                        new Command.OfKey(
-                                new KeyCommand.Set(
-                                        KeyPath.of("/d/b"), value("1"), Expiry.after(5, NOW)),
-                                NOW),
-                        set("/d/_h/c", ""),
-                        set("/x", "2"),
-                        new Command.OfKey(
-                                new KeyCommand.Update(
-                                        KeyPath.of("/d/b"),
-                                        new Content.Same(),
-                                        Expiry.after(5, NOW)),
-                                NOW),
-                        new Command.OfKey(
-                                new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW),
-                        new Command.Publish(
-                                member(THREE, 0), "m", urls("h:1", "h:2"), DATA, 1 << 20, NOW),
-                        new Command.ChangeAuth(AuthSamples.everyKindOfChange().getFirst(), NOW),
-                        new Command.DecideClusterVersion("3.4.0", NOW));
-        State state =
-                State.founding(THREE)
-                        .apply(new Batch(new Origin(member(THREE, 1), 2), 3, commands))
-                        .next();
-        return withMembership(
-                state, removing(state.membership(), new MemberId(-1), new MemberId(7)));
+        List<Command<?>> commands = List.of(
+                new Command.OfKey(new KeyCommand.Set(directory, new Content.Folder(), Expiry.after(9, NOW)), NOW),
+                new Command.OfKey(new KeyCommand.Set(KeyPath.of("/d/b"), value("1"), Expiry.after(5, NOW)), NOW),
+                set("/d/_h/c", ""),
+                set("/x", "2"),
+                new Command.OfKey(
+                        new KeyCommand.Update(KeyPath.of("/d/b"), new Content.Same(), Expiry.after(5, NOW)), NOW),
+                new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW),
+                new Command.Publish(member(THREE, 0), "m", urls("h:1", "h:2"), DATA, 1 << 20, NOW),
+                new Command.ChangeAuth(AuthSamples.everyKindOfChange().getFirst(), NOW),
+                new Command.DecideClusterVersion("3.4.0", NOW));
+        State state = State.founding(THREE)
+                .apply(new Batch(new Origin(member(THREE, 1), 2), 3, commands))
+                .next();
+        return withMembership(state, removing(state.membership(), new MemberId(-1), new MemberId(7)));
     }
 
     private static Batch batchOf(int position) {
@@ -263,8 +240,7 @@ class AppliedCodecTest {
     }
 
     private static Membership removing(Membership membership, MemberId... removed) {
-        return new Membership(
-                membership.clusterId(), membership.byId(), HashTreePSet.from(List.of(removed)));
+        return new Membership(membership.clusterId(), membership.byId(), HashTreePSet.from(List.of(removed)));
     }
 
     private static State withMembership(State state, Membership membership) {

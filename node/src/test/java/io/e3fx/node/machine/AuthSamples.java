@@ -30,8 +30,7 @@ final class AuthSamples {
                 new V2AuthChange.DeleteUser("u"),
                 new V2AuthChange.CreateRole("r", mixed),
                 new V2AuthChange.UpdateRole("r", Optional.of(mixed), Optional.empty()),
-                new V2AuthChange.UpdateRole(
-                        "r", Optional.empty(), Optional.of(V2Permissions.ABSENT)),
+                new V2AuthChange.UpdateRole("r", Optional.empty(), Optional.of(V2Permissions.ABSENT)),
                 new V2AuthChange.DeleteRole("r"),
                 new V2AuthChange.Enable(),
                 new V2AuthChange.Disable());
@@ -40,24 +39,15 @@ final class AuthSamples {
     static V2AuthChange randomChange(Random random) {
         String name = name(random);
         return switch (random.nextInt(8)) {
-            case 0, 1 ->
-                    new V2AuthChange.PutUser(
-                            name, Optional.of(hash(random.nextInt(100))), list(random));
-            case 2 ->
-                    new V2AuthChange.UpdateUser(
-                            name, Optional.empty(), List.of(name(random)), List.of(name(random)));
+            case 0, 1 -> new V2AuthChange.PutUser(name, Optional.of(hash(random.nextInt(100))), list(random));
+            case 2 -> new V2AuthChange.UpdateUser(name, Optional.empty(), List.of(name(random)), List.of(name(random)));
             case 3 -> new V2AuthChange.DeleteUser(name);
-            case 4 ->
-                    new V2AuthChange.CreateRole(
-                            name, new V2Permissions(list(random), list(random)));
+            case 4 -> new V2AuthChange.CreateRole(name, new V2Permissions(list(random), list(random)));
             case 5 ->
-                    new V2AuthChange.UpdateRole(
-                            name,
-                            Optional.of(new V2Permissions(list(random), list(random))),
-                            Optional.empty());
+                new V2AuthChange.UpdateRole(
+                        name, Optional.of(new V2Permissions(list(random), list(random))), Optional.empty());
             case 6 -> new V2AuthChange.DeleteRole(name);
-            default ->
-                    random.nextBoolean() ? new V2AuthChange.Enable() : new V2AuthChange.Disable();
+            default -> random.nextBoolean() ? new V2AuthChange.Enable() : new V2AuthChange.Disable();
         };
     }
 

@@ -27,8 +27,7 @@ class BatchCodecTest {
     private static final Origin ORIGIN = new Origin(new MemberId(0xade526d28b1f92f7L), 3);
 
     /** Version, origin, sequence and count; then one line for each command. */
-    private static final String ALL_COMMANDS =
-            """
+    private static final String ALL_COMMANDS = """
             01f7a5fed8a8dac9f2ad0103ac0215
             0180e2de8d0e959aef3a020161016201013101f8e2de8d0e959aef3a
             0109ff93ebdc03000200
@@ -73,15 +72,11 @@ class BatchCodecTest {
         Bytes value = Bytes.copyOf(all, 0, all.length);
         KeyPath key = KeyPath.parse(all);
 
-        assertComesBack(
-                new Batch(
-                        ORIGIN,
-                        1,
-                        List.of(
-                                new Command.OfKey(
-                                        new KeyCommand.Set(
-                                                key, new Content.Value(value), Expiry.NEVER),
-                                        Samples.NOW))));
+        assertComesBack(new Batch(
+                ORIGIN,
+                1,
+                List.of(new Command.OfKey(
+                        new KeyCommand.Set(key, new Content.Value(value), Expiry.NEVER), Samples.NOW))));
     }
 
     @Test

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterInfoCodecTest {
     private static final Founders FOUNDERS =
-            new Founders(
-                    "t\u00f6ken",
-                    new TreeMap<>(Map.of("a", urls("a:1", "a:2"), "\u00e9", urls("[::1]:3"))));
+            new Founders("t\u00f6ken", new TreeMap<>(Map.of("a", urls("a:1", "a:2"), "\u00e9", urls("[::1]:3"))));
 
     @Test
     void whatIsWrittenIsRead() {
@@ -41,12 +39,7 @@ class ClusterInfoCodecTest {
     void theFormBeforeMeetingsIsRead() {
         ClusterInfo sample = sample();
         ClusterInfo nobodyMet =
-                new ClusterInfo(
-                        sample.founders(),
-                        sample.membership(),
-                        sample.raftIndex(),
-                        sample.voters(),
-                        Map.of());
+                new ClusterInfo(sample.founders(), sample.membership(), sample.raftIndex(), sample.voters(), Map.of());
         byte[] bytes = ClusterInfoCodec.encode(nobodyMet);
         byte[] before = Arrays.copyOf(bytes, bytes.length - 1);
         before[0] = 1;
@@ -57,10 +50,9 @@ class ClusterInfoCodecTest {
     void learnersAreKept() {
         ClusterInfo known = sample();
         Command<?> adding = new Command.AddLearner(new MemberId(5), urls("h:2"), Samples.NOW);
-        Membership with = State.founding(known.membership()).apply(adding).next().membership();
-        ClusterInfo learning =
-                new ClusterInfo(
-                        known.founders(), with, known.raftIndex(), known.voters(), known.met());
+        Membership with =
+                State.founding(known.membership()).apply(adding).next().membership();
+        ClusterInfo learning = new ClusterInfo(known.founders(), with, known.raftIndex(), known.voters(), known.met());
         assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(learning))).isEqualTo(learning);
     }
 
@@ -75,18 +67,16 @@ class ClusterInfoCodecTest {
         MemberId added = new MemberId(-4);
         Membership membership = FOUNDERS.membership();
         MemberId first = membership.members().getFirst().id();
-        for (Command<?> command :
-                List.of(
-                        new Command.AddMember(added, urls("h:1"), Samples.NOW),
-                        new Command.AdmitMember(added, DATA, Samples.NOW),
-                        new Command.RemoveMember(first, Samples.NOW))) {
+        for (Command<?> command : List.of(
+                new Command.AddMember(added, urls("h:1"), Samples.NOW),
+                new Command.AdmitMember(added, DATA, Samples.NOW),
+                new Command.RemoveMember(first, Samples.NOW))) {
             membership = State.founding(membership).apply(command).next().membership();
         }
         return new ClusterInfo(FOUNDERS, membership, 77, Set.of(added, first), Map.of(first, DATA));
     }
 
     private static void assertRefused(byte[] bytes) {
-        assertThatThrownBy(() -> ClusterInfoCodec.decode(bytes))
-                .isInstanceOf(CorruptDataException.class);
+        assertThatThrownBy(() -> ClusterInfoCodec.decode(bytes)).isInstanceOf(CorruptDataException.class);
     }
 }

@@ -33,9 +33,8 @@ class HeapTest {
         assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
                 .isInstanceOf(NoRoomException.class)
-                .hasMessage(
-                        "the keys of the cluster take 193 MiB, too much for a heap of 384 MiB:"
-                                + " start this member with -Xmx769m or more");
+                .hasMessage("the keys of the cluster take 193 MiB, too much for a heap of 384 MiB:"
+                        + " start this member with -Xmx769m or more");
     }
 
     @Test
@@ -43,8 +42,7 @@ class HeapTest {
         assertThatCode(() -> new Heap(48 * MIB).checkForStart()).doesNotThrowAnyException();
         assertThatThrownBy(() -> new Heap(48 * MIB - 1).checkForStart())
                 .isInstanceOf(NoRoomException.class)
-                .hasMessage(
-                        "a heap of 48 MiB is too small for a member: start it with -Xmx64m or more");
+                .hasMessage("a heap of 48 MiB is too small for a member: start it with -Xmx64m or more");
     }
 
     @Test

@@ -42,8 +42,7 @@ class KeyLimitTest {
         State state = with(EMPTY_BYTES + ENTRY, State.founding(THREE));
 
         assertThat(state.apply(set("/a", VALUE)).outcome()).isInstanceOf(KeyOutcome.Done.class);
-        assertThat(refusal(state, set("/a", VALUE + "v")).code())
-                .isEqualTo(V2ErrorCode.RAFT_INTERNAL);
+        assertThat(refusal(state, set("/a", VALUE + "v")).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }
 
     @Test
@@ -55,9 +54,8 @@ class KeyLimitTest {
         assertThat(error.code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
         assertThat(error.etcdIndex()).isZero();
         assertThat(error.cause())
-                .hasToString(
-                        "etcdserver: no space: the keys would take 437 bytes, and the heap of member m0"
-                                + " has room for 168: delete keys, or give the members more heap (-Xmx)");
+                .hasToString("etcdserver: no space: the keys would take 437 bytes, and the heap of member m0"
+                        + " has room for 168: delete keys, or give the members more heap (-Xmx)");
     }
 
     @Test
@@ -85,8 +83,7 @@ class KeyLimitTest {
         State state = State.founding(THREE);
         int most = (16 << 20) - (int) (EMPTY_BYTES + NODE + 1);
 
-        assertThat(state.apply(set("/a", "v".repeat(most))).outcome())
-                .isInstanceOf(KeyOutcome.Done.class);
+        assertThat(state.apply(set("/a", "v".repeat(most))).outcome()).isInstanceOf(KeyOutcome.Done.class);
         assertThat(refusal(state, set("/a", "v".repeat(most + 1))).cause().toString())
                 .contains("the heap of a member has room for 16777216");
     }
@@ -96,11 +93,7 @@ class KeyLimitTest {
         State full = full();
 
         State shorter = done(full, set("/a", "v"));
-        State deleted =
-                done(
-                        full,
-                        new Command.OfKey(
-                                new KeyCommand.Delete(KeyPath.of("/a"), Deletion.FILE), NOW));
+        State deleted = done(full, new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/a"), Deletion.FILE), NOW));
         State same = done(full, set("/a", VALUE.replace('v', 'w')));
 
         assertThat(shorter.v2().store().bytes()).isLessThan(full.v2().store().bytes());
@@ -123,8 +116,7 @@ class KeyLimitTest {
     @Test
     void fullKeyspaceStillExpires() {
         Expiry soon = Expiry.after(1, NOW);
-        Command<?> expiring =
-                new Command.OfKey(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
+        Command<?> expiring = new Command.OfKey(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
         State full = done(with(1 << 20, State.founding(THREE)), expiring);
         full = with(full.v2().store().bytes(), full);
         refusal(full, set("/b", ""));
@@ -139,7 +131,8 @@ class KeyLimitTest {
         State full = full();
 
         State next = full.apply(publish(2, EMPTY_BYTES + ENTRY)).next();
-        State decided = next.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
+        State decided =
+                next.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
 
         assertThat(decided.clusterVersion()).contains("3.4.0");
         assertThat(decided.membership().memberNamed("m2")).isPresent();
@@ -148,9 +141,7 @@ class KeyLimitTest {
     @Test
     void expirationThatNoLongerFitsIsRefused() {
         Command<?> expiring =
-                new Command.OfKey(
-                        new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)),
-                        NOW);
+                new Command.OfKey(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
 
         assertThat(refusal(full(), expiring).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }
@@ -161,8 +152,7 @@ class KeyLimitTest {
         State restored = restore(snapshot(full)).state();
 
         assertThat(refusal(restored, set("/b", ""))).isEqualTo(refusal(full, set("/b", "")));
-        assertThat(snapshot(done(restored, set("/a", "v"))))
-                .containsExactly(snapshot(done(full, set("/a", "v"))));
+        assertThat(snapshot(done(restored, set("/a", "v")))).containsExactly(snapshot(done(full, set("/a", "v"))));
     }
 
     @Test
@@ -188,8 +178,7 @@ class KeyLimitTest {
 
     @Test
     void usersTakeRoomFromTheKeysAndTheOtherWayRound() {
-        V2AuthChange user =
-                new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
+        V2AuthChange user = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
         long userBytes = 224 + 48 + 2;
         State room = with(EMPTY_BYTES + ENTRY + userBytes, State.founding(THREE));
 
@@ -200,17 +189,13 @@ class KeyLimitTest {
                 .contains("the keys would take 712 bytes");
 
         State.Transition<?> refused =
-                with(EMPTY_BYTES + ENTRY, done(room, set("/a", VALUE)))
-                        .apply(new Command.ChangeAuth(user, NOW));
+                with(EMPTY_BYTES + ENTRY, done(room, set("/a", VALUE))).apply(new Command.ChangeAuth(user, NOW));
         assertThat(refused.outcome())
-                .isEqualTo(
-                        new AuthOutcome.Refused(
-                                new AuthRefusal.NoRoom(
-                                        "etcdserver: no space: keys, users and roles"
-                                                + " would take 711 bytes, and the heap of"
-                                                + " member m0 has room for 437: delete"
-                                                + " keys, or give the members more heap"
-                                                + " (-Xmx)")));
+                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.NoRoom("etcdserver: no space: keys, users and roles"
+                        + " would take 711 bytes, and the heap of"
+                        + " member m0 has room for 437: delete"
+                        + " keys, or give the members more heap"
+                        + " (-Xmx)")));
         assertThat(refused.next().v2().auth()).isEqualTo(Auth.UNTOUCHED);
     }
 
@@ -221,17 +206,14 @@ class KeyLimitTest {
         State full = with(1, state);
 
         State changed = put(full, "u", 2);
-        assertThat(changed.v2().auth().user("u").orElseThrow().password())
-                .isEqualTo(AuthSamples.hash(2));
-        State deleted =
-                full.apply(new Command.ChangeAuth(new V2AuthChange.DeleteUser("u"), NOW)).next();
+        assertThat(changed.v2().auth().user("u").orElseThrow().password()).isEqualTo(AuthSamples.hash(2));
+        State deleted = full.apply(new Command.ChangeAuth(new V2AuthChange.DeleteUser("u"), NOW))
+                .next();
         assertThat(deleted.v2().auth().bytes()).isZero();
     }
 
     private static State put(State state, String user, int hash) {
-        V2AuthChange change =
-                new V2AuthChange.PutUser(
-                        user, Optional.of(AuthSamples.hash(hash)), TextList.ABSENT);
+        V2AuthChange change = new V2AuthChange.PutUser(user, Optional.of(AuthSamples.hash(hash)), TextList.ABSENT);
         return state.apply(new Command.ChangeAuth(change, NOW)).next();
     }
 
@@ -245,8 +227,7 @@ class KeyLimitTest {
     }
 
     private static Command<?> publish(int position, long capacityBytes) {
-        return new Command.Publish(
-                member(THREE, position), "m" + position, urls("h:1"), DATA, capacityBytes, NOW);
+        return new Command.Publish(member(THREE, position), "m" + position, urls("h:1"), DATA, capacityBytes, NOW);
     }
 
     private static State done(State state, Command<?> command) {

@@ -29,7 +29,8 @@ class ReplayTest {
         }
         State replayed = State.founding(THREE);
         for (Batch batch : log) {
-            replayed = replayed.apply(BatchCodec.decode(BatchCodec.encode(batch))).next();
+            replayed =
+                    replayed.apply(BatchCodec.decode(BatchCodec.encode(batch))).next();
         }
 
         assertThat(replayed).isEqualTo(live);
@@ -83,7 +84,9 @@ class ReplayTest {
             live = live.apply(log.get(i)).next();
             State.BatchTransition transition = restored.apply(log.get(i));
             restored = transition.next();
-            noSpace += transition.outcomes().stream().filter(ReplayTest::isForLackOfSpace).count();
+            noSpace += transition.outcomes().stream()
+                    .filter(ReplayTest::isForLackOfSpace)
+                    .count();
             if (i % 100 == 0) {
                 restored = restore(snapshot(restored)).state();
             }
@@ -97,7 +100,6 @@ class ReplayTest {
     }
 
     private static boolean isForLackOfSpace(Object outcome) {
-        return outcome instanceof KeyOutcome.Refused(StoreError error)
-                && error.code() == V2ErrorCode.RAFT_INTERNAL;
+        return outcome instanceof KeyOutcome.Refused(StoreError error) && error.code() == V2ErrorCode.RAFT_INTERNAL;
     }
 }

@@ -24,10 +24,8 @@ class StateBatchTest {
 
     @Test
     void commandsAreAppliedInOrderAndEachHasAnOutcome() {
-        Command<?> missing =
-                new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
-        List<Command<?>> commands =
-                List.of(set("/a", "1"), missing, new Command.Expire(NOW), set("/a", "2"));
+        Command<?> missing = new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+        List<Command<?>> commands = List.of(set("/a", "1"), missing, new Command.Expire(NOW), set("/a", "2"));
 
         State.BatchTransition transition = state.apply(new Batch(origin(1), 1, commands));
 
@@ -112,8 +110,7 @@ class StateBatchTest {
 
     @Test
     void batchThatIsRefusedAltogetherIsMarkedToo() {
-        Command<?> missing =
-                new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+        Command<?> missing = new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
         state = state.apply(new Batch(origin(1), 3, List.of(missing))).next();
 
         assertThat(state.marks()).containsEntry(ORIGIN, new State.Mark(1, 3));
@@ -124,8 +121,7 @@ class StateBatchTest {
     void batchWithoutCommandsIsRefused() {
         Origin origin = origin(1);
 
-        assertThatThrownBy(() -> new Batch(origin, 1, List.of()))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Batch(origin, 1, List.of())).isInstanceOf(IllegalArgumentException.class);
     }
 
     private void applied(long incarnation, long sequence) {

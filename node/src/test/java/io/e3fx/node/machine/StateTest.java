@@ -62,32 +62,23 @@ class StateTest {
 
         assertThat(ready(THREE).v2().store().etcdIndex()).isEqualTo(7);
         assertThat(first.outcome())
-                .isEqualTo(
-                        new KeyOutcome.Done(
-                                new V2Event(
-                                        V2Event.Action.SET,
-                                        V2Event.Visibility.TOLD,
-                                        file("/a", "1", 8),
-                                        Optional.empty())));
+                .isEqualTo(new KeyOutcome.Done(new V2Event(
+                        V2Event.Action.SET, V2Event.Visibility.TOLD, file("/a", "1", 8), Optional.empty())));
     }
 
     @Test
     void changeOfAuthTakesTheIndexesOfItsWritesAndTellsNoWatcher() {
-        V2AuthChange putUser =
-                new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
+        V2AuthChange putUser = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
 
         State.Transition<?> first = ready(ONE).apply(new Command.ChangeAuth(putUser, NOW));
-        State.Transition<?> again =
-                first.next().apply(new Command.ChangeAuth(new V2AuthChange.Disable(), NOW));
+        State.Transition<?> again = first.next().apply(new Command.ChangeAuth(new V2AuthChange.Disable(), NOW));
 
         assertThat(first.next().v2().store().etcdIndex()).isEqualTo(8);
         assertThat(first.next().v2().auth().user("u")).isPresent();
         assertThat(first.applied()).isEmpty();
         assertThat(again.next()).isEqualTo(first.next());
         assertThat(again.outcome())
-                .isEqualTo(
-                        new AuthOutcome.Refused(
-                                new AuthRefusal.Conflict("auth: already disabled")));
+                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.Conflict("auth: already disabled")));
     }
 
     @Test
@@ -102,15 +93,14 @@ class StateTest {
         assertThat(transition.next().v2().store().etcdIndex()).isEqualTo(5);
         ClusterMember before = THREE.members().get(1);
         assertThat(transition.next().membership().member(id))
-                .contains(
-                        new ClusterMember(
-                                id,
-                                "new",
-                                before.peerUrls(),
-                                urls("h:2"),
-                                Optional.of(DATA),
-                                1 << 20,
-                                ClusterMember.Standing.VOTER));
+                .contains(new ClusterMember(
+                        id,
+                        "new",
+                        before.peerUrls(),
+                        urls("h:2"),
+                        Optional.of(DATA),
+                        1 << 20,
+                        ClusterMember.Standing.VOTER));
     }
 
     @Test
@@ -131,9 +121,7 @@ class StateTest {
         State.Transition<?> transition = state.apply(publish(new MemberId(1), "x", "h:1"));
 
         assertThat(transition)
-                .isEqualTo(
-                        new State.Transition<>(
-                                state, Optional.of(Membership.Problem.ID_NOT_FOUND), List.of()));
+                .isEqualTo(new State.Transition<>(state, Optional.of(Membership.Problem.ID_NOT_FOUND), List.of()));
     }
 
     /** As counted on etcd 3.4.23. */
@@ -154,27 +142,26 @@ class StateTest {
         assertThat(state.v2().store().etcdIndex()).isEqualTo(index + 5);
         State.Transition<?> again = state.apply(new Command.RemoveMember(id, NOW));
         assertThat(again)
-                .isEqualTo(
-                        new State.Transition<>(
-                                state, Optional.of(Membership.Problem.ID_REMOVED), List.of()));
+                .isEqualTo(new State.Transition<>(state, Optional.of(Membership.Problem.ID_REMOVED), List.of()));
     }
 
     @Test
     void clusterVersionIsDecidedOnce() {
         State state = State.founding(ONE);
-        State decided = state.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
+        State decided =
+                state.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
         State.Transition<?> again = decided.apply(new Command.DecideClusterVersion("3.5.0", NOW));
 
         assertThat(decided.clusterVersion()).contains("3.4.0");
         assertThat(decided.v2().store().etcdIndex()).isEqualTo(2);
-        assertThat(again)
-                .isEqualTo(new State.Transition<>(decided, new Command.Noted(), List.of()));
+        assertThat(again).isEqualTo(new State.Transition<>(decided, new Command.Noted(), List.of()));
     }
 
     @Test
     void theDataFormatIsRaisedAndNeverLowered() {
         State founded = State.founding(ONE);
-        State raised = founded.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
+        State raised =
+                founded.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
 
         assertThat(founded.format()).isEqualTo(DataFormat.ONE);
         assertThat(raised.format()).isEqualTo(DataFormat.TWO);
@@ -196,11 +183,8 @@ class StateTest {
     void refusalLeavesTheKeyspaceAsItIs() {
         State state = State.founding(ONE);
 
-        State.Transition<?> transition =
-                state.apply(
-                        new Command.OfKey(
-                                new KeyCommand.Update(KeyPath.of("/a/b"), value("1"), Expiry.NEVER),
-                                NOW));
+        State.Transition<?> transition = state.apply(
+                new Command.OfKey(new KeyCommand.Update(KeyPath.of("/a/b"), value("1"), Expiry.NEVER), NOW));
 
         StoreError error = new StoreError(V2ErrorCode.KEY_NOT_FOUND, Bytes.of("/a"), 1);
         assertThat(transition.outcome()).isEqualTo(new KeyOutcome.Refused(error));
@@ -213,9 +197,7 @@ class StateTest {
         State state = State.founding(ONE);
         for (String key : List.of("/b", "/a")) {
             Command<?> set =
-                    new Command.OfKey(
-                            new KeyCommand.Set(KeyPath.of(key), value("1"), Expiry.after(1, NOW)),
-                            NOW);
+                    new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), value("1"), Expiry.after(1, NOW)), NOW);
             state = state.apply(set).next();
         }
 
@@ -273,13 +255,6 @@ class StateTest {
     }
 
     private static NodeImage file(String key, String value, long index) {
-        return new NodeImage(
-                KeyPath.of(key),
-                false,
-                Optional.of(Bytes.of(value)),
-                Expiry.NEVER,
-                0,
-                index,
-                index);
+        return new NodeImage(KeyPath.of(key), false, Optional.of(Bytes.of(value)), Expiry.NEVER, 0, index, index);
     }
 }

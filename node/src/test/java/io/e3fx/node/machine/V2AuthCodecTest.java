@@ -30,8 +30,7 @@ class V2AuthCodecTest {
     private static final String EMPTY = "05" + hex("GIVEN") + "00";
 
     private static final V2User ANN = new V2User("ann", hash(1), TextList.of("r", "gone"));
-    private static final V2Role READER =
-            new V2Role("r", new V2Permissions(TextList.of("/a*"), TextList.of()));
+    private static final V2Role READER = new V2Role("r", new V2Permissions(TextList.of("/a*"), TextList.of()));
 
     @ParameterizedTest
     @MethodSource("io.e3fx.node.machine.AuthSamples#everyKindOfChange")
@@ -50,20 +49,19 @@ class V2AuthCodecTest {
 
         String mixed = "05" + hex("GIVEN") + "02022f61032f622a" + EMPTY;
         assertThat(HexFormat.of().formatHex(bytes.toByteArray()))
-                .isEqualTo(
-                        String.join(
-                                "",
-                                "01017501" + HASH + ABSENT,
-                                "0102c3a900" + "05" + hex("GIVEN") + "0201720172",
-                                "02017501" + HASH + "010172" + "0201730174",
-                                "020175000000",
-                                "030175",
-                                "040172" + mixed,
-                                "05017201" + mixed + "00",
-                                "0501720001" + ABSENT + ABSENT,
-                                "060172",
-                                "07",
-                                "08"));
+                .isEqualTo(String.join(
+                        "",
+                        "01017501" + HASH + ABSENT,
+                        "0102c3a900" + "05" + hex("GIVEN") + "0201720172",
+                        "02017501" + HASH + "010172" + "0201730174",
+                        "020175000000",
+                        "030175",
+                        "040172" + mixed,
+                        "05017201" + mixed + "00",
+                        "0501720001" + ABSENT + ABSENT,
+                        "060172",
+                        "07",
+                        "08"));
     }
 
     @Test
@@ -71,12 +69,11 @@ class V2AuthCodecTest {
         Auth auth = Auth.of(Auth.Phase.ENABLED).with(ANN).with(READER);
 
         assertThat(HexFormat.of().formatHex(written(auth)))
-                .isEqualTo(
-                        String.join(
-                                "",
-                                "07" + hex("ENABLED"),
-                                "0103616e6e" + HASH + "05" + hex("GIVEN") + "02017204676f6e65",
-                                "010172" + "05" + hex("GIVEN") + "01032f612a" + EMPTY));
+                .isEqualTo(String.join(
+                        "",
+                        "07" + hex("ENABLED"),
+                        "0103616e6e" + HASH + "05" + hex("GIVEN") + "02017204676f6e65",
+                        "010172" + "05" + hex("GIVEN") + "01032f612a" + EMPTY));
         assertThat(read(written(auth))).isEqualTo(auth);
     }
 
@@ -114,7 +111,8 @@ class V2AuthCodecTest {
         good[good.length - 1] = 9;
         assertThatThrownBy(() -> BatchCodec.decode(good)).isInstanceOf(CorruptDataException.class);
 
-        byte[] user = BatchCodec.encode(batch(AuthSamples.everyKindOfChange().getFirst())).clone();
+        byte[] user = BatchCodec.encode(batch(AuthSamples.everyKindOfChange().getFirst()))
+                .clone();
         user[user.length - 20] = ' ';
         assertThatThrownBy(() -> BatchCodec.decode(user)).isInstanceOf(CorruptDataException.class);
     }

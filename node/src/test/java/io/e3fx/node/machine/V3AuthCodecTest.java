@@ -28,41 +28,33 @@ class V3AuthCodecTest {
     private static final KeyRange KEYS = new KeyRange(ByteString.of("a"), ByteString.of("b"));
 
     /** They make a state that has everything but the first and the last ones. */
-    private static final List<V3AuthChange> COMMANDS =
-            List.of(
-                    new V3AuthChange.AddUser("root", Optional.of(PASSWORD)),
-                    new V3AuthChange.AddUser("u", Optional.empty()),
-                    new V3AuthChange.AddUser("v", Optional.of(PASSWORD)),
-                    new V3AuthChange.AddRole("r"),
-                    new V3AuthChange.AddRole("s"),
-                    new V3AuthChange.GrantPermission(
-                            "r", new V3Permission(V3Permission.Type.READ, KEYS)),
-                    new V3AuthChange.GrantPermission(
-                            "s", new V3Permission(V3Permission.Type.READWRITE, KEYS)),
-                    new V3AuthChange.GrantRole("root", "root"),
-                    new V3AuthChange.GrantRole("u", "r"),
-                    new V3AuthChange.GrantRole("u", "s"),
-                    new V3AuthChange.Enable(),
-                    new V3AuthChange.Login("root", PASSWORD, "t"),
-                    new V3AuthChange.RevokeRole("u", "s"),
-                    new V3AuthChange.RevokePermission("s", KEYS),
-                    new V3AuthChange.DeleteRole("s"),
-                    new V3AuthChange.ChangePassword("v", PASSWORD),
-                    new V3AuthChange.DeleteUser("v"),
-                    new V3AuthChange.Disable());
+    private static final List<V3AuthChange> COMMANDS = List.of(
+            new V3AuthChange.AddUser("root", Optional.of(PASSWORD)),
+            new V3AuthChange.AddUser("u", Optional.empty()),
+            new V3AuthChange.AddUser("v", Optional.of(PASSWORD)),
+            new V3AuthChange.AddRole("r"),
+            new V3AuthChange.AddRole("s"),
+            new V3AuthChange.GrantPermission("r", new V3Permission(V3Permission.Type.READ, KEYS)),
+            new V3AuthChange.GrantPermission("s", new V3Permission(V3Permission.Type.READWRITE, KEYS)),
+            new V3AuthChange.GrantRole("root", "root"),
+            new V3AuthChange.GrantRole("u", "r"),
+            new V3AuthChange.GrantRole("u", "s"),
+            new V3AuthChange.Enable(),
+            new V3AuthChange.Login("root", PASSWORD, "t"),
+            new V3AuthChange.RevokeRole("u", "s"),
+            new V3AuthChange.RevokePermission("s", KEYS),
+            new V3AuthChange.DeleteRole("s"),
+            new V3AuthChange.ChangePassword("v", PASSWORD),
+            new V3AuthChange.DeleteUser("v"),
+            new V3AuthChange.Disable());
 
     @Test
     void commandsComeBackWithTheirCallers() {
         for (V3AuthChange command : COMMANDS) {
-            for (Caller caller :
-                    List.of(
-                            new Caller.Nobody(),
-                            new Caller.Member(),
-                            new Caller.User("root", 300))) {
-                List<Command<?>> both =
-                        List.of(
-                                new Command.OfV3Auth(command, caller, NOW),
-                                new Command.OfV3<>(new V3Request.Compact(7), caller, NOW));
+            for (Caller caller : List.of(new Caller.Nobody(), new Caller.Member(), new Caller.User("root", 300))) {
+                List<Command<?>> both = List.of(
+                        new Command.OfV3Auth(command, caller, NOW),
+                        new Command.OfV3<>(new V3Request.Compact(7), caller, NOW));
                 Batch batch = new Batch(ORIGIN, 1, both);
 
                 assertThat(BatchCodec.decode(BatchCodec.encode(batch))).isEqualTo(batch);
@@ -91,28 +83,24 @@ class V3AuthCodecTest {
 
         String password = "01" + text(PASSWORD.text());
         assertThat(HexFormat.of().formatHex(written(auth)))
-                .isEqualTo(
-                        String.join(
-                                "",
-                                "0011",
-                                "02",
-                                text("root") + password + "01" + text("root"),
-                                text("u") + "00" + "01" + text("r"),
-                                "01",
-                                text("r") + "01" + text("READ") + "01610162"));
+                .isEqualTo(String.join(
+                        "",
+                        "0011",
+                        "02",
+                        text("root") + password + "01" + text("root"),
+                        text("u") + "00" + "01" + text("r"),
+                        "01",
+                        text("r") + "01" + text("READ") + "01610162"));
     }
 
     @Test
     void unknownTagsAreRefused() {
-        assertThatThrownBy(() -> V3AuthCodec.readCaller(decoder((byte) 3)))
-                .isInstanceOf(CorruptDataException.class);
-        assertThatThrownBy(() -> V3AuthCodec.readCommand(decoder((byte) 13)))
-                .isInstanceOf(CorruptDataException.class);
+        assertThatThrownBy(() -> V3AuthCodec.readCaller(decoder((byte) 3))).isInstanceOf(CorruptDataException.class);
+        assertThatThrownBy(() -> V3AuthCodec.readCommand(decoder((byte) 13))).isInstanceOf(CorruptDataException.class);
     }
 
     private static String text(String text) {
-        return "%02x".formatted(text.length())
-                + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+        return "%02x".formatted(text.length()) + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Decoder decoder(byte... bytes) {

@@ -55,8 +55,7 @@ class V3LimitTest {
         State full = done(room(2 * PAIR), put("a")).apply(put("b")).next();
         State deleted = done(full, v3(new V3Request.DeleteRange(KeyRange.ALL, Set.of())));
         State compacted = done(deleted, v3(new V3Request.Compact(3)));
-        Batch next =
-                new Batch(new Origin(member(THREE, 0), 1), 1, List.of(new Command.Barrier(NOW)));
+        Batch next = new Batch(new Origin(member(THREE, 0), 1), 1, List.of(new Command.Barrier(NOW)));
         State swept = compacted.apply(next).next();
         assertThat(refusal(swept, put("b"))).isEqualTo(V3Refusal.NO_SPACE);
 
@@ -72,8 +71,7 @@ class V3LimitTest {
         State large = state.apply(set("/a", "v".repeat(2 * PAIR))).next();
         assertThat(large.v2().store().bytes()).isGreaterThan(2 * PAIR);
         assertThat(refusal(large, put("b"))).isEqualTo(V3Refusal.NO_SPACE);
-        assertThat(large.apply(set("/b", "v".repeat(PAIR))).outcome())
-                .isInstanceOf(KeyOutcome.Refused.class);
+        assertThat(large.apply(set("/b", "v".repeat(PAIR))).outcome()).isInstanceOf(KeyOutcome.Refused.class);
     }
 
     @Test
@@ -87,7 +85,8 @@ class V3LimitTest {
         assertThat(full.v3().spaceQuota().alarms())
                 .containsExactly(new Alarm(member(THREE, 1).value(), Alarm.Kind.NOSPACE));
 
-        State removed = bounded.apply(new Command.RemoveMember(member(THREE, 1), NOW)).next();
+        State removed =
+                bounded.apply(new Command.RemoveMember(member(THREE, 1), NOW)).next();
         assertThat(refusal(done(removed, put("b")), put("c"))).isEqualTo(V3Refusal.NO_SPACE);
         done(done(bounded, v3(new V3Request.SetQuota(member(THREE, 1).value(), 0))), put("b"));
     }
@@ -99,16 +98,13 @@ class V3LimitTest {
         byte[] snapshot = snapshot(raised);
 
         assertThat(restore(snapshot).state()).isEqualTo(raised);
-        assertThatThrownBy(() ->
-                        AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(64L << 20)))
+        assertThatThrownBy(() -> AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(64L << 20)))
                 .isInstanceOf(NoRoomException.class);
     }
 
     private static State room(long capacityBytes) {
         return State.founding(THREE)
-                .apply(
-                        new Command.Publish(
-                                member(THREE, 0), "m0", urls("h:1"), DATA, capacityBytes, NOW))
+                .apply(new Command.Publish(member(THREE, 0), "m0", urls("h:1"), DATA, capacityBytes, NOW))
                 .next();
     }
 

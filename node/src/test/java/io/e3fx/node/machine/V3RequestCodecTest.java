@@ -30,39 +30,24 @@ class V3RequestCodecTest {
     @Test
     void requestsHaveTheirBytesForGood() throws IOException {
         assertThat(hex(range()))
-                .isEqualTo(
-                        "0101610162"
-                                + "01"
-                                + "06"
-                                + text("MOD")
-                                + text("DESCEND")
-                                + "02040608"
-                                + "01"
-                                + text("KEYS_ONLY"));
-        assertThat(
-                        hex(
-                                new V3Request.Put(
-                                        ByteString.of("a"),
-                                        ByteString.of("x"),
-                                        -1,
-                                        Set.of(Option.IGNORE_LEASE, Option.PREV_KV))))
-                .isEqualTo(
-                        "02"
-                                + "0161"
-                                + "0178"
-                                + "01"
-                                + "02"
-                                + text("PREV_KV")
-                                + text("IGNORE_LEASE"));
+                .isEqualTo("0101610162"
+                        + "01"
+                        + "06"
+                        + text("MOD")
+                        + text("DESCEND")
+                        + "02040608"
+                        + "01"
+                        + text("KEYS_ONLY"));
+        assertThat(hex(new V3Request.Put(
+                        ByteString.of("a"), ByteString.of("x"), -1, Set.of(Option.IGNORE_LEASE, Option.PREV_KV))))
+                .isEqualTo("02" + "0161" + "0178" + "01" + "02" + text("PREV_KV") + text("IGNORE_LEASE"));
         assertThat(hex(new V3Request.DeleteRange(KEYS, Set.of()))).isEqualTo("030161016200");
         assertThat(hex(new V3Request.Txn(List.of(), List.of(), List.of()))).isEqualTo("04000000");
         assertThat(hex(new V3Request.Compact(1))).isEqualTo("0502");
         assertThat(hex(new V3Request.LeaseGrant(1, 2))).isEqualTo("060204");
         assertThat(hex(new V3Request.LeaseRevoke(-1))).isEqualTo("0701");
-        assertThat(hex(new V3Request.Arm(new Alarm(5, Alarm.Kind.NOSPACE))))
-                .isEqualTo("0805" + text("NOSPACE"));
-        assertThat(hex(new V3Request.Disarm(0, Alarm.Kind.CORRUPT)))
-                .isEqualTo("0900" + text("CORRUPT"));
+        assertThat(hex(new V3Request.Arm(new Alarm(5, Alarm.Kind.NOSPACE)))).isEqualTo("0805" + text("NOSPACE"));
+        assertThat(hex(new V3Request.Disarm(0, Alarm.Kind.CORRUPT))).isEqualTo("0900" + text("CORRUPT"));
         assertThat(hex(new V3Request.SetQuota(5, 100))).isEqualTo("0a0564");
         assertThat(hex(new V3Request.LeaseRestart())).isEqualTo("0b");
         assertThat(hex(new V3Request.LeaseExpire(List.of(new V3Leases.Run(-1, 2)))))
@@ -71,44 +56,40 @@ class V3RequestCodecTest {
 
     @Test
     void timesOfLeasesComeBack() throws IOException {
-        for (V3Request<?> request :
-                List.of(
-                        new V3Request.LeaseRestart(),
-                        new V3Request.LeaseExpire(
-                                List.of(new V3Leases.Run(-1, 2), new V3Leases.Run(5, 300))))) {
+        for (V3Request<?> request : List.of(
+                new V3Request.LeaseRestart(),
+                new V3Request.LeaseExpire(List.of(new V3Leases.Run(-1, 2), new V3Leases.Run(5, 300))))) {
             assertThat(read(written(request))).isEqualTo(request);
         }
     }
 
     @Test
     void everyTargetHasItsBytesForGoodAndComesBack() throws IOException {
-        List<Compare> compares =
-                Stream.of(
-                                new Compare.Version(1),
-                                new Compare.Create(1),
-                                new Compare.Mod(1),
-                                new Compare.Value(ByteString.of("x")),
-                                new Compare.Lease(-1),
-                                new Compare.Unknown())
-                        .map(target -> new Compare(KEYS, Compare.Result.LESS, target))
-                        .toList();
+        List<Compare> compares = Stream.of(
+                        new Compare.Version(1),
+                        new Compare.Create(1),
+                        new Compare.Mod(1),
+                        new Compare.Value(ByteString.of("x")),
+                        new Compare.Lease(-1),
+                        new Compare.Unknown())
+                .map(target -> new Compare(KEYS, Compare.Result.LESS, target))
+                .toList();
         V3Request.Txn txn = new V3Request.Txn(compares, List.of(), List.of(range()));
         String start = "01610162" + text("LESS");
 
         assertThat(hex(txn))
-                .isEqualTo(
-                        "0406"
-                                + String.join(
-                                        "",
-                                        start + "0102",
-                                        start + "0202",
-                                        start + "0302",
-                                        start + "040178",
-                                        start + "0501",
-                                        start + "06")
-                                + "00"
-                                + "01"
-                                + hex(range()));
+                .isEqualTo("0406"
+                        + String.join(
+                                "",
+                                start + "0102",
+                                start + "0202",
+                                start + "0302",
+                                start + "040178",
+                                start + "0501",
+                                start + "06")
+                        + "00"
+                        + "01"
+                        + hex(range()));
         assertThat(read(written(txn))).isEqualTo(txn);
     }
 
@@ -125,11 +106,7 @@ class V3RequestCodecTest {
     @Test
     void unknownTagsAndWhatCannotBeInATransactionAreRefused() {
         for (String hex :
-                List.of(
-                        "00",
-                        "0d",
-                        "04" + "00" + "01" + "0502" + "00",
-                        "0401" + "01610162" + text("LESS") + "07")) {
+                List.of("00", "0d", "04" + "00" + "01" + "0502" + "00", "0401" + "01610162" + text("LESS") + "07")) {
             byte[] bytes = HexFormat.of().parseHex(hex);
             assertThatThrownBy(() -> read(bytes)).as(hex).isInstanceOf(CorruptDataException.class);
         }
@@ -146,8 +123,7 @@ class V3RequestCodecTest {
     }
 
     private static String text(String text) {
-        return "%02x".formatted(text.length())
-                + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+        return "%02x".formatted(text.length()) + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String hex(V3Request<?> request) throws IOException {

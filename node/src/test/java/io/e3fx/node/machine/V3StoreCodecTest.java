@@ -22,38 +22,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 class V3StoreCodecTest {
     @Test
     void storesHaveTheirBytesForGood() throws IOException {
-        V3Store store =
-                V3Store.EMPTY
-                        .apply(new V3Request.LeaseGrant(-1, 60))
-                        .next()
-                        .apply(new V3Request.LeaseRestart())
-                        .next()
-                        .apply(put("a", "x", -1))
-                        .next()
-                        .apply(put("a", "y", 0))
-                        .next()
-                        .apply(new V3Request.DeleteRange(KeyRange.ALL, Set.of()))
-                        .next()
-                        .apply(new V3Request.Compact(3))
-                        .next()
-                        .apply(new V3Request.SetQuota(5, 100))
-                        .next()
-                        .apply(new V3Request.Arm(new Alarm(6, Alarm.Kind.NOSPACE)))
-                        .next();
+        V3Store store = V3Store.EMPTY
+                .apply(new V3Request.LeaseGrant(-1, 60))
+                .next()
+                .apply(new V3Request.LeaseRestart())
+                .next()
+                .apply(put("a", "x", -1))
+                .next()
+                .apply(put("a", "y", 0))
+                .next()
+                .apply(new V3Request.DeleteRange(KeyRange.ALL, Set.of()))
+                .next()
+                .apply(new V3Request.Compact(3))
+                .next()
+                .apply(new V3Request.SetQuota(5, 100))
+                .next()
+                .apply(new V3Request.Arm(new Alarm(6, Alarm.Kind.NOSPACE)))
+                .next();
 
         assertThat(HexFormat.of().formatHex(written(store)))
-                .isEqualTo(
-                        String.join(
-                                "",
-                                "01" + "06" + "07" + "4e4f5350414345",
-                                "01" + "05" + "64",
-                                "02" + "02" + "01" + "01" + "78" + "01",
-                                "04" + "06" + "00",
-                                "03",
-                                "00" + "0161" + "02" + "01" + "02" + "01" + "0178",
-                                "01" + "03" + "02" + "02" + "00" + "0179",
-                                "01" + "04" + "00",
-                                "03" + "00" + "01" + "02"));
+                .isEqualTo(String.join(
+                        "",
+                        "01" + "06" + "07" + "4e4f5350414345",
+                        "01" + "05" + "64",
+                        "02" + "02" + "01" + "01" + "78" + "01",
+                        "04" + "06" + "00",
+                        "03",
+                        "00" + "0161" + "02" + "01" + "02" + "01" + "0178",
+                        "01" + "03" + "02" + "02" + "00" + "0179",
+                        "01" + "04" + "00",
+                        "03" + "00" + "01" + "02"));
         assertThat(read(written(store))).isEqualTo(store);
     }
 
@@ -91,16 +89,7 @@ class V3StoreCodecTest {
         assertThatThrownBy(() -> read(noVersion)).isInstanceOf(CorruptDataException.class);
 
         byte[] sameTwice =
-                HexFormat.of()
-                        .parseHex(
-                                "0000"
-                                        + "000000"
-                                        + "020100"
-                                        + "02"
-                                        + "00016102"
-                                        + "00"
-                                        + "010200"
-                                        + "00");
+                HexFormat.of().parseHex("0000" + "000000" + "020100" + "02" + "00016102" + "00" + "010200" + "00");
         assertThatThrownBy(() -> read(sameTwice)).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -42,12 +42,11 @@ class WriteCountsTest {
     private static final KeyPath NOTHING = KeyPath.of("/nothing");
 
     /** A file with the value 1, and a directory with a child. */
-    private final State start =
-            State.founding(ONE)
-                    .apply(set("/file", "1"))
-                    .next()
-                    .apply(set("/dir/child", "1"))
-                    .next();
+    private final State start = State.founding(ONE)
+            .apply(set("/file", "1"))
+            .next()
+            .apply(set("/dir/child", "1"))
+            .next();
 
     @Test
     void aFoundedClusterHasCreatedItsMembers() {
@@ -58,13 +57,10 @@ class WriteCountsTest {
     @Test
     void whatIsToldAboutMembersAndVersionIsSet() {
         State state = State.founding(ONE);
-        State next =
-                state.apply(
-                                new Command.Publish(
-                                        member(ONE, 0), "m", List.of(), new DataId(1), 1, NOW))
-                        .next()
-                        .apply(new Command.DecideClusterVersion("3.4.0", NOW))
-                        .next();
+        State next = state.apply(new Command.Publish(member(ONE, 0), "m", List.of(), new DataId(1), 1, NOW))
+                .next()
+                .apply(new Command.DecideClusterVersion("3.4.0", NOW))
+                .next();
         assertThat(counted(state.v2().counts(), next.v2().counts())).containsExactly("SET +2 -0");
     }
 
@@ -72,12 +68,11 @@ class WriteCountsTest {
     void changesOfMembersCountAsWritesOfTheirKeys() {
         MemberId added = new MemberId(7);
         State state = State.founding(ONE);
-        for (Command<?> command :
-                List.<Command<?>>of(
-                        new Command.AddMember(added, urls("h:1"), NOW),
-                        new Command.MoveMember(added, urls("h:2"), NOW),
-                        new Command.RemoveMember(added, NOW),
-                        new Command.RemoveMember(added, NOW))) {
+        for (Command<?> command : List.<Command<?>>of(
+                new Command.AddMember(added, urls("h:1"), NOW),
+                new Command.MoveMember(added, urls("h:2"), NOW),
+                new Command.RemoveMember(added, NOW),
+                new Command.RemoveMember(added, NOW))) {
             state = state.apply(command).next();
         }
         assertThat(counted(State.founding(ONE).v2().counts(), state.v2().counts()))
@@ -86,15 +81,13 @@ class WriteCountsTest {
 
     @Test
     void whatChangesNothingAboutTheClusterIsNotCounted() {
-        State state =
-                State.founding(ONE).apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
-        State next =
-                state.apply(
-                                new Command.Publish(
-                                        new MemberId(7), "m", List.of(), new DataId(1), 1, NOW))
-                        .next()
-                        .apply(new Command.DecideClusterVersion("3.4.0", NOW))
-                        .next();
+        State state = State.founding(ONE)
+                .apply(new Command.DecideClusterVersion("3.4.0", NOW))
+                .next();
+        State next = state.apply(new Command.Publish(new MemberId(7), "m", List.of(), new DataId(1), 1, NOW))
+                .next()
+                .apply(new Command.DecideClusterVersion("3.4.0", NOW))
+                .next();
         assertThat(next.v2().counts()).isEqualTo(state.v2().counts());
     }
 
@@ -150,14 +143,11 @@ class WriteCountsTest {
         Instant later = NOW.plusSeconds(2);
         Expiry soon = Expiry.after(1, NOW);
         State state = start;
-        for (Command<?> command :
-                List.<Command<?>>of(
-                        new Command.OfKey(new KeyCommand.Set(NOTHING, value("1"), soon), NOW),
-                        new Command.OfKey(new KeyCommand.Update(DIRECTORY, value(""), soon), NOW),
-                        new Command.OfKey(
-                                new KeyCommand.Set(
-                                        KeyPath.of("/dir/other"), value("1"), Expiry.after(2, NOW)),
-                                NOW))) {
+        for (Command<?> command : List.<Command<?>>of(
+                new Command.OfKey(new KeyCommand.Set(NOTHING, value("1"), soon), NOW),
+                new Command.OfKey(new KeyCommand.Update(DIRECTORY, value(""), soon), NOW),
+                new Command.OfKey(
+                        new KeyCommand.Set(KeyPath.of("/dir/other"), value("1"), Expiry.after(2, NOW)), NOW))) {
             state = state.apply(command).next();
         }
         WriteCounts after = state.apply(new Command.Expire(later)).next().v2().counts();
@@ -169,15 +159,14 @@ class WriteCountsTest {
     @Test
     void changesOfUsersAndRolesCountAsWritesOfTheirKeys() {
         assertThat(counted(user())).containsExactly("CREATE +5 -0");
-        assertThat(
-                        counted(
-                                user(),
-                                user(),
-                                new V2AuthChange.Enable(),
-                                new V2AuthChange.Disable(),
-                                new V2AuthChange.CreateRole("r", V2Permissions.ALL),
-                                new V2AuthChange.DeleteRole("r"),
-                                new V2AuthChange.DeleteRole("r")))
+        assertThat(counted(
+                        user(),
+                        user(),
+                        new V2AuthChange.Enable(),
+                        new V2AuthChange.Disable(),
+                        new V2AuthChange.CreateRole("r", V2Permissions.ALL),
+                        new V2AuthChange.DeleteRole("r"),
+                        new V2AuthChange.DeleteRole("r")))
                 .containsExactly("CREATE +7 -0", "UPDATE +2 -0", "DELETE +1 -0");
     }
 
@@ -204,7 +193,8 @@ class WriteCountsTest {
     @Test
     void aSnapshotKeepsThem() {
         State state = start.apply(create(BELOW_FILE)).next();
-        assertThat(restore(snapshot(state)).state().v2().counts()).isEqualTo(state.v2().counts());
+        assertThat(restore(snapshot(state)).state().v2().counts())
+                .isEqualTo(state.v2().counts());
     }
 
     private static Arguments counts(Command<?> command, String... expected) {
@@ -216,8 +206,7 @@ class WriteCountsTest {
     }
 
     private static Command<?> refresh(KeyPath key) {
-        return new Command.OfKey(
-                new KeyCommand.Set(key, new Content.Same(), Expiry.after(60, NOW)), NOW);
+        return new Command.OfKey(new KeyCommand.Set(key, new Content.Same(), Expiry.after(60, NOW)), NOW);
     }
 
     private static Command<?> create(KeyPath key) {
@@ -225,8 +214,7 @@ class WriteCountsTest {
     }
 
     private static Command<?> createInOrder(KeyPath directory) {
-        return new Command.OfKey(
-                new KeyCommand.CreateInOrder(directory, value("2"), Expiry.NEVER), NOW);
+        return new Command.OfKey(new KeyCommand.CreateInOrder(directory, value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> update(KeyPath key) {
@@ -235,8 +223,7 @@ class WriteCountsTest {
 
     private static Command<?> swap(KeyPath key, String prevValue) {
         return new Command.OfKey(
-                new KeyCommand.CompareAndSwap(key, condition(prevValue), value("2"), Expiry.NEVER),
-                NOW);
+                new KeyCommand.CompareAndSwap(key, condition(prevValue), value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> delete(KeyPath key, Deletion deletion) {

@@ -60,13 +60,12 @@ final class PeerLinkTest {
     }
 
     private PeerServer serve() throws IOException {
-        PeerServer server =
-                new PeerServer(
-                        List.of(new InetSocketAddress(url.host(), url.port())),
-                        Optional.empty(),
-                        Optional.empty(),
-                        MOST_BYTES,
-                        this::answer);
+        PeerServer server = new PeerServer(
+                List.of(new InetSocketAddress(url.host(), url.port())),
+                Optional.empty(),
+                Optional.empty(),
+                MOST_BYTES,
+                this::answer);
         server.start();
         return server;
     }
@@ -141,8 +140,7 @@ final class PeerLinkTest {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             assertThatThrownBy(() ->
-                            link.call(NEVER, new byte[0], Duration.ofMillis(50))
-                                    .get(10, TimeUnit.SECONDS))
+                            link.call(NEVER, new byte[0], Duration.ofMillis(50)).get(10, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(TimeoutException.class);
             assertEchoes();
         }
@@ -181,8 +179,7 @@ final class PeerLinkTest {
     /** A frozen process accepts connections, and reads nothing; its callers must not freeze, too. */
     @Test
     void callingOneThatReadsNothingKeepsNobody() throws Exception {
-        try (ServerSocket silent =
-                new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket silent = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
             greetOnly(silent);
             link = network.link(MEMBER);
             List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -190,42 +187,37 @@ final class PeerLinkTest {
                 calls.add(link.call(ECHO, new byte[1 << 20]));
             }
             link.close();
-            assertThat(calls)
-                    .allSatisfy(call -> assertThat(call).failsWithin(Duration.ofSeconds(10)));
+            assertThat(calls).allSatisfy(call -> assertThat(call).failsWithin(Duration.ofSeconds(10)));
         }
     }
 
     private void greetOnly(ServerSocket port) {
-        Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        Socket socket = port.accept();
-                        accepted.add(socket);
-                        socket.getOutputStream().write(socket.getInputStream().readNBytes(8));
-                    } catch (IOException e) {
-                        return; // The test is over.
-                    }
-                });
+        Thread.ofVirtual().start(() -> {
+            try {
+                Socket socket = port.accept();
+                accepted.add(socket);
+                socket.getOutputStream().write(socket.getInputStream().readNBytes(8));
+            } catch (IOException e) {
+                return; // The test is over.
+            }
+        });
     }
 
     /** The first release spoke gRPC, which greets with a frame of its own. */
     @Test
     void anotherReleaseIsNotTakenForAMember() throws Exception {
-        try (ServerSocket other =
-                new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        try {
-                            while (true) {
-                                Socket socket = other.accept();
-                                accepted.add(socket);
-                                socket.getOutputStream()
-                                        .write(new byte[] {0, 0, 6, 4, 0, 0, 0, 0, 0});
-                            }
-                        } catch (IOException e) {
-                            return; // The test is over.
-                        }
-                    });
+        try (ServerSocket other = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
+            Thread.ofVirtual().start(() -> {
+                try {
+                    while (true) {
+                        Socket socket = other.accept();
+                        accepted.add(socket);
+                        socket.getOutputStream().write(new byte[] {0, 0, 6, 4, 0, 0, 0, 0, 0});
+                    }
+                } catch (IOException e) {
+                    return; // The test is over.
+                }
+            });
             link = network.link(MEMBER);
             assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "another release");
         }

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class AppliedWaitsTest {
     private static final State STATE =
-            State.founding(
-                    Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private final AppliedWaits waits = new AppliedWaits();
 

@@ -38,9 +38,7 @@ final class FakeLeader implements GroupCommit.Sender {
         }
         Exception failing = failure;
         CompletableFuture<Void> answer =
-                failing == null
-                        ? new CompletableFuture<>()
-                        : CompletableFuture.failedFuture(failing);
+                failing == null ? new CompletableFuture<>() : CompletableFuture.failedFuture(failing);
         sent.add(new Sent(BatchCodec.decode(batch), answer));
         return answer;
     }

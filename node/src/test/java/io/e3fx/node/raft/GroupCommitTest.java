@@ -43,8 +43,7 @@ class GroupCommitTest {
     private static final int WAITING = 5;
     private static final int WAITING_BYTES = 250;
 
-    private static final Membership ONE =
-            Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final Origin SELF = new Origin(ONE.members().getFirst().id(), 7);
 
     private final FakeLeader leader = new FakeLeader(State.founding(ONE));
@@ -239,8 +238,7 @@ class GroupCommitTest {
         var a = commits.propose(set("a"));
         leader.next().answer().completeOnTimeout(null, 800, TimeUnit.MILLISECONDS);
         assertFailed(a, CommitUnknownException.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                .isBetween(deadline, deadline.plusMillis(600));
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(deadline, deadline.plusMillis(600));
     }
 
     @Test
@@ -251,9 +249,7 @@ class GroupCommitTest {
         var _ = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
         var soon = commits.propose(set("soon"));
-        RaftCluster.await(
-                "half of the time is over",
-                () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
+        RaftCluster.await("half of the time is over", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
         var late = commits.propose(set("late"));
         assertFailed(lost, CommitUnknownException.class);
         assertFailed(soon, NotCommittedException.class);
@@ -297,14 +293,10 @@ class GroupCommitTest {
         GroupCommit commits = patient();
         var a = commits.propose(set("a"));
         Sent sent = leader.next();
-        for (Origin other :
-                List.of(
-                        new Origin(SELF.member(), SELF.incarnation() - 1),
-                        new Origin(ONE.members().getFirst().id(), 8))) {
-            commits.applied(
-                    new Batch(other, 1, List.of(set("x"))),
-                    List.of(new Command.Noted()),
-                    leader.applied);
+        for (Origin other : List.of(
+                new Origin(SELF.member(), SELF.incarnation() - 1),
+                new Origin(ONE.members().getFirst().id(), 8))) {
+            commits.applied(new Batch(other, 1, List.of(set("x"))), List.of(new Command.Noted()), leader.applied);
         }
         assertThat(a).isNotDone();
         leader.land(commits, sent);
@@ -419,23 +411,17 @@ class GroupCommitTest {
 
     private static Command<KeyOutcome> set(String name) {
         return new Command.OfKey(
-                new KeyCommand.Set(
-                        KeyPath.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER),
-                NOW);
+                new KeyCommand.Set(KeyPath.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER), NOW);
     }
 
     /** Its key and value have this many bytes. */
     private static Command<KeyOutcome> sized(int bytes) {
         return new Command.OfKey(
-                new KeyCommand.Set(
-                        KeyPath.of("/k"),
-                        new Content.Value(Bytes.of("v".repeat(bytes - 2))),
-                        Expiry.NEVER),
+                new KeyCommand.Set(KeyPath.of("/k"), new Content.Value(Bytes.of("v".repeat(bytes - 2))), Expiry.NEVER),
                 NOW);
     }
 
-    private static Committed<KeyOutcome> get(CompletableFuture<Committed<KeyOutcome>> future)
-            throws Exception {
+    private static Committed<KeyOutcome> get(CompletableFuture<Committed<KeyOutcome>> future) throws Exception {
         return future.get(LONG.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -443,13 +429,11 @@ class GroupCommitTest {
         return ((KeyOutcome.Done) get(future).outcome()).event().node().key().toString();
     }
 
-    private static void assertFailed(
-            CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> why) {
+    private static void assertFailed(CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> why) {
         assertThatThrownBy(() -> get(future)).hasCauseExactlyInstanceOf(why);
     }
 
-    private static void assertRefused(
-            CompletableFuture<Committed<KeyOutcome>> future, String message) {
+    private static void assertRefused(CompletableFuture<Committed<KeyOutcome>> future, String message) {
         assertThat(future).isCompletedExceptionally();
         assertThatThrownBy(() -> get(future))
                 .hasCauseExactlyInstanceOf(NotCommittedException.class)

@@ -34,7 +34,8 @@ class InitialSnapshotTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final long LEASE = 7;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void foundersBeginWithTheKeysOfAnotherCluster() throws Exception {
@@ -47,7 +48,8 @@ class InitialSnapshotTest {
             assertKeys(cluster, before);
             State now = cluster.member(leader).applied().state();
             assertThat(now.membership().members()).hasSize(3);
-            assertThat(now.membership().clusterId()).isNotEqualTo(before.membership().clusterId());
+            assertThat(now.membership().clusterId())
+                    .isNotEqualTo(before.membership().clusterId());
             assertThat(now.v3().spaceQuota()).isEqualTo(SpaceQuota.FREE);
 
             MemberId late = cluster.add(leader);
@@ -94,9 +96,7 @@ class InitialSnapshotTest {
     }
 
     private static void assertRefused(RaftCluster cluster, String why) {
-        assertThatThrownBy(cluster::startAll)
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining(why);
+        assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class).hasMessageContaining(why);
     }
 
     /** A cluster with keys of both APIs, and an alarm of a member that the next one does not have. */
@@ -136,7 +136,8 @@ class InitialSnapshotTest {
             State now = cluster.member(id).applied().state();
             assertThat(now.v2().store().get(v2)).isEqualTo(before.v2().store().get(v2));
             assertThat(now.v3().revision()).isEqualTo(before.v3().revision());
-            assertThat(now.v3().keyspace().range(v3)).isEqualTo(before.v3().keyspace().range(v3));
+            assertThat(now.v3().keyspace().range(v3))
+                    .isEqualTo(before.v3().keyspace().range(v3));
             assertThat(now.v3().events(2, v3)).isEqualTo(before.v3().events(2, v3));
             assertThat(now.v3().leases().byId()).isEqualTo(before.v3().leases().byId());
         }
@@ -146,12 +147,11 @@ class InitialSnapshotTest {
     private static void awaitSameSnapshots(RaftCluster cluster) {
         RaftCluster.await(
                 "the snapshots of all members are the same",
-                () ->
-                        cluster.alive().stream()
-                                        .map(id -> snapshot(cluster.member(id).applied().state()))
-                                        .distinct()
-                                        .count()
-                                == 1);
+                () -> cluster.alive().stream()
+                                .map(id -> snapshot(cluster.member(id).applied().state()))
+                                .distinct()
+                                .count()
+                        == 1);
     }
 
     private static ByteBuffer snapshot(State state) {

@@ -29,7 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class InjectedFaultsTest {
     private static final Set<Direction> BOTH = EnumSet.allOf(Direction.class);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private RaftCluster cluster;
 
     @BeforeEach
@@ -55,8 +57,7 @@ final class InjectedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("cuts")
-    void aLeaderThatIsCutOffLosesTheLeadershipAndFollowsWhenItIsHealed(Effect cut)
-            throws Exception {
+    void aLeaderThatIsCutOffLosesTheLeadershipAndFollowsWhenItIsHealed(Effect cut) throws Exception {
         MemberId old = cluster.leader();
         // An earlier read must not vouch for a later one.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
@@ -83,9 +84,7 @@ final class InjectedFaultsTest {
         MemberId follower = cluster.follower();
         cluster.faults
                 .get(follower)
-                .begin(
-                        new Fault(Optional.empty(), BOTH, new Effect.Drop()),
-                        Duration.ofMillis(300));
+                .begin(new Fault(Optional.empty(), BOTH, new Effect.Drop()), Duration.ofMillis(300));
         cluster.set(cluster.leader(), "/during", "x");
         cluster.awaitSameState();
     }
@@ -94,20 +93,17 @@ final class InjectedFaultsTest {
     void callsOfOneMemberMayBeLostAndThoseOfTheOtherNot() throws Exception {
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
-        begin(
-                follower,
-                new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
+        begin(follower, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
 
         cluster.set(leader, "/a", "x");
         RaftCluster.await(
                 "what the leader sends arrives",
-                () ->
-                        cluster.member(follower)
-                                .applied()
-                                .state()
-                                .v2()
-                                .store()
-                                .equals(cluster.member(leader).applied().state().v2().store()));
+                () -> cluster.member(follower)
+                        .applied()
+                        .state()
+                        .v2()
+                        .store()
+                        .equals(cluster.member(leader).applied().state().v2().store()));
         assertThat(cluster.member(follower).readBarrier()).failsWithin(Duration.ofSeconds(30));
     }
 
@@ -132,9 +128,7 @@ final class InjectedFaultsTest {
     @Test
     void delaysDoNotAddUp() throws Exception {
         MemberId follower = cluster.follower();
-        begin(
-                follower,
-                new Fault(Optional.empty(), BOTH, new Effect.Delay(Duration.ofMillis(100))));
+        begin(follower, new Fault(Optional.empty(), BOTH, new Effect.Delay(Duration.ofMillis(100))));
         long before = cluster.set(follower, "/n", "0").applied().raftIndex();
 
         for (int i = 1; i <= 10; i++) {

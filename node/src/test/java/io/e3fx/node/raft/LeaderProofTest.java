@@ -151,20 +151,17 @@ class LeaderProofTest {
     }
 
     private CompletableFuture<Void> confirm() {
-        return new LeaderProof(
-                        A,
-                        () -> voters,
-                        new LeaderProof.Peers() {
-                            @Override
-                            public CompletableFuture<Term> term(MemberId voter) {
-                                return asked.computeIfAbsent(voter, _ -> new CompletableFuture<>());
-                            }
+        return new LeaderProof(A, () -> voters, new LeaderProof.Peers() {
+                    @Override
+                    public CompletableFuture<Term> term(MemberId voter) {
+                        return asked.computeIfAbsent(voter, _ -> new CompletableFuture<>());
+                    }
 
-                            @Override
-                            public boolean isOf(MemberId voter, Term answer) {
-                                return answer.member().equals(voter) && answer.data().equals(DATA);
-                            }
-                        })
+                    @Override
+                    public boolean isOf(MemberId voter, Term answer) {
+                        return answer.member().equals(voter) && answer.data().equals(DATA);
+                    }
+                })
                 .confirm(TERM);
     }
 

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class LinearizableReadsTest {
     private static final int UNDER_WAY = 500;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private RaftCluster cluster;
 
     /** The latest Raft index that anybody was answered with. */
@@ -60,14 +62,12 @@ final class LinearizableReadsTest {
 
     @Test
     void noReadMissesWhatWasAnsweredBeforeItBegan() throws Exception {
-        List<Thread> threads =
-                cluster.ids().stream()
-                        .flatMap(id ->
-                                List.of(
-                                        Thread.ofPlatform().unstarted(() -> readThrough(id)),
-                                        Thread.ofPlatform().unstarted(() -> writeThrough(id)))
-                                        .stream())
-                        .toList();
+        List<Thread> threads = cluster.ids().stream()
+                .flatMap(id -> List.of(
+                        Thread.ofPlatform().unstarted(() -> readThrough(id)),
+                        Thread.ofPlatform().unstarted(() -> writeThrough(id)))
+                        .stream())
+                .toList();
         threads.forEach(Thread::start);
         try {
             cutOffAndHeal(cluster.leader());
@@ -85,8 +85,7 @@ final class LinearizableReadsTest {
     }
 
     private void cutOffAndHeal(MemberId old) {
-        Fault fault =
-                new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
+        Fault fault = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
         assertThat(cluster.faults.get(old).begin(fault, Duration.ofMinutes(1))).isTrue();
         RaftCluster.await("another leader than " + old, () -> othersFollowAnother(old));
         awaitWrites();
@@ -134,20 +133,17 @@ final class LinearizableReadsTest {
             if (member != null) {
                 room.acquireUninterruptibly();
                 long before = answered.get();
-                var _ =
-                        member.readBarrier()
-                                .whenComplete((read, failure) -> {
-                                    check(id, before, read, failure);
-                                    room.release();
-                                });
+                var _ = member.readBarrier().whenComplete((read, failure) -> {
+                    check(id, before, read, failure);
+                    room.release();
+                });
             }
             LockSupport.parkNanos(1_000_000); // The members need the processors.
         }
         room.acquireUninterruptibly(UNDER_WAY);
     }
 
-    private void check(
-            MemberId id, long before, @Nullable Applied read, @Nullable Throwable failure) {
+    private void check(MemberId id, long before, @Nullable Applied read, @Nullable Throwable failure) {
         if (read == null || failure != null) {
             return;
         }

@@ -14,16 +14,14 @@ class LogThreadTest {
 
     @Test
     void aThreadThatWaitsForWorkEnds() throws Exception {
-        Thread waiting =
-                Thread.ofPlatform()
-                        .start(() -> {
-                            var _ = log.flush(1);
-                            try {
-                                var _ = new LinkedBlockingQueue<>().poll(1, TimeUnit.HOURS);
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+        Thread waiting = Thread.ofPlatform().start(() -> {
+            var _ = log.flush(1);
+            try {
+                var _ = new LinkedBlockingQueue<>().poll(1, TimeUnit.HOURS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         RaftCluster.await("it waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
         log.endIfIdle();
         waiting.join();
@@ -34,16 +32,14 @@ class LogThreadTest {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch isAsked = new CountDownLatch(1);
         boolean[] wasInterrupted = {true};
-        Thread busy =
-                Thread.ofPlatform()
-                        .start(() -> {
-                            var _ = log.flush(1);
-                            begun.countDown();
-                            while (isAsked.getCount() > 0) {
-                                Thread.onSpinWait();
-                            }
-                            wasInterrupted[0] = Thread.currentThread().isInterrupted();
-                        });
+        Thread busy = Thread.ofPlatform().start(() -> {
+            var _ = log.flush(1);
+            begun.countDown();
+            while (isAsked.getCount() > 0) {
+                Thread.onSpinWait();
+            }
+            wasInterrupted[0] = Thread.currentThread().isInterrupted();
+        });
         begun.await();
         log.endIfIdle();
         isAsked.countDown();

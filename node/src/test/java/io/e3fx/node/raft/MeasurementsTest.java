@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MeasurementsTest {
     private static final long SNAPSHOT_ENTRIES = 20;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theLeaderTimesTheAnswersOfEachFollower() throws Exception {
@@ -47,21 +48,16 @@ class MeasurementsTest {
             cluster.set(leader, "/a", "1");
             RaftCluster.await(
                     "both are up",
-                    () ->
-                            cluster.ids().stream()
-                                    .allMatch(
-                                            id -> id.equals(leader) || measured.answered(id) > 0));
-            MemberId other =
-                    cluster.ids().stream()
-                            .filter(id -> !id.equals(leader) && !id.equals(down))
-                            .findAny()
-                            .orElseThrow();
+                    () -> cluster.ids().stream().allMatch(id -> id.equals(leader) || measured.answered(id) > 0));
+            MemberId other = cluster.ids().stream()
+                    .filter(id -> !id.equals(leader) && !id.equals(down))
+                    .findAny()
+                    .orElseThrow();
             // While the members came up one after the other, some could not be reached.
             long failedBefore = measured.failed(down);
             long othersFailedBefore = measured.failed(other);
             cluster.stop(down);
-            RaftCluster.await(
-                    "failures of " + down, () -> measured.failed(down) > failedBefore + 2);
+            RaftCluster.await("failures of " + down, () -> measured.failed(down) > failedBefore + 2);
             assertThat(measured.failed(other)).isEqualTo(othersFailedBefore);
         }
     }

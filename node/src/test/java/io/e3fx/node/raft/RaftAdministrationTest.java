@@ -38,7 +38,8 @@ class RaftAdministrationTest {
     /** So many under way at once that each batch has several. */
     private static final int UNDER_WAY = 30;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void leadershipGoesRoundUnderLoadAndNothingIsLostOrDoubled() throws Exception {
@@ -51,8 +52,7 @@ class RaftAdministrationTest {
                     for (MemberId next : cluster.ids()) {
                         load.awaitSomeMore();
                         MemberId asked = cluster.ids().get(round);
-                        RaftCluster.await(
-                                next + " leads", () -> isMadeLeader(cluster, asked, next));
+                        RaftCluster.await(next + " leads", () -> isMadeLeader(cluster, asked, next));
                     }
                 }
                 load.awaitSomeMore();
@@ -82,11 +82,10 @@ class RaftAdministrationTest {
             awaitCaughtUp(cluster);
             MemberId down = cluster.follower();
             cluster.stop(down);
-            MemberId other =
-                    cluster.alive().stream()
-                            .filter(id -> !id.equals(leader))
-                            .findAny()
-                            .orElseThrow();
+            MemberId other = cluster.alive().stream()
+                    .filter(id -> !id.equals(leader))
+                    .findAny()
+                    .orElseThrow();
             RaftCluster.await(
                     "the leader misses " + down,
                     () -> follower(cluster, leader, down).sinceAnswer().toMillis() > 400);
@@ -153,8 +152,7 @@ class RaftAdministrationTest {
             MemberId id = cluster.leader();
             cluster.set(id, "/a", "1");
             Files.delete(folder.resolve(id.text()).resolve("snap.tmp"));
-            assertThat(cluster.member(id).administration().takeSnapshot())
-                    .failsWithin(Duration.ofSeconds(30));
+            assertThat(cluster.member(id).administration().takeSnapshot()).failsWithin(Duration.ofSeconds(30));
             assertThat(cluster.failures).isEmpty();
         }
     }
@@ -170,8 +168,9 @@ class RaftAdministrationTest {
             RaftDetails details = cluster.member(leader).administration().details();
             assertThat(details.followers())
                     .extracting(RaftDetails.Follower::member)
-                    .containsExactlyElementsOf(
-                            cluster.ids().stream().filter(id -> !id.equals(leader)).toList());
+                    .containsExactlyElementsOf(cluster.ids().stream()
+                            .filter(id -> !id.equals(leader))
+                            .toList());
             assertThat(details.followers())
                     .allMatch(one -> one.nextIndex() == one.matchIndex() + 1)
                     .allMatch(one -> one.sinceAnswer().compareTo(Duration.ofSeconds(30)) < 0);
@@ -182,13 +181,13 @@ class RaftAdministrationTest {
             assertThat(log.flushed()).isEqualTo(log.last());
             assertThat(details.leaderChanges()).isPositive();
             assertThat(details.proposals()).isEqualTo(new RaftDetails.Proposals(0, 0));
-            RaftDetails others = cluster.member(cluster.follower()).administration().details();
+            RaftDetails others =
+                    cluster.member(cluster.follower()).administration().details();
             assertThat(others.followers()).isEmpty();
         }
     }
 
-    private static RaftDetails.Follower follower(
-            RaftCluster cluster, MemberId leader, MemberId id) {
+    private static RaftDetails.Follower follower(RaftCluster cluster, MemberId leader, MemberId id) {
         return cluster.member(leader).administration().details().followers().stream()
                 .filter(one -> one.member().equals(id))
                 .findAny()
@@ -196,19 +195,16 @@ class RaftAdministrationTest {
     }
 
     private static void awaitCaughtUp(RaftCluster cluster) {
-        RaftCluster.await(
-                "all followers have all",
-                () -> {
-                    RaftDetails details =
-                            cluster.member(cluster.leader()).administration().details();
-                    return details.followers().size() == cluster.alive().size() - 1
-                            && details.followers().stream()
-                                    .allMatch(one -> one.matchIndex() == details.log().last());
-                });
+        RaftCluster.await("all followers have all", () -> {
+            RaftDetails details =
+                    cluster.member(cluster.leader()).administration().details();
+            return details.followers().size() == cluster.alive().size() - 1
+                    && details.followers().stream()
+                            .allMatch(one -> one.matchIndex() == details.log().last());
+        });
     }
 
-    private static Leadership makeLeader(RaftCluster cluster, MemberId asked, MemberId next)
-            throws Exception {
+    private static Leadership makeLeader(RaftCluster cluster, MemberId asked, MemberId next) throws Exception {
         return cluster.member(asked).administration().makeLeader(next).get(30, TimeUnit.SECONDS);
     }
 
@@ -218,14 +214,12 @@ class RaftAdministrationTest {
             assertThat(makeLeader(cluster, asked, next).leader()).contains(next);
             return true;
         } catch (Exception e) {
-            assertThat(e.getCause())
-                    .isInstanceOfAny(NotPossibleException.class, TimeoutException.class);
+            assertThat(e.getCause()).isInstanceOfAny(NotPossibleException.class, TimeoutException.class);
             return false;
         }
     }
 
-    private static void assertRefused(
-            RaftCluster cluster, MemberId asked, MemberId next, String why) {
+    private static void assertRefused(RaftCluster cluster, MemberId asked, MemberId next, String why) {
         assertThatThrownBy(() -> makeLeader(cluster, asked, next))
                 .hasRootCauseInstanceOf(NotPossibleException.class)
                 .rootCause()
@@ -240,15 +234,13 @@ class RaftAdministrationTest {
 
     private static Command<KeyOutcome> inOrder() {
         return new Command.OfKey(
-                new KeyCommand.CreateInOrder(
-                        KeyPath.of("/queue"), new Content.Value(Bytes.of("x")), Expiry.NEVER),
+                new KeyCommand.CreateInOrder(KeyPath.of("/queue"), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }
 
     private static long childrenOf(RaftCluster cluster) {
         Applied applied = cluster.member(cluster.ids().getFirst()).applied();
-        return applied.state().v2().store().get(KeyPath.of("/queue"))
-                        instanceof Lookup.Found(Directory queue)
+        return applied.state().v2().store().get(KeyPath.of("/queue")) instanceof Lookup.Found(Directory queue)
                 ? queue.children().size()
                 : 0;
     }

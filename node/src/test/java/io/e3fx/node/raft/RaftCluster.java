@@ -63,31 +63,25 @@ public final class RaftCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Small files of the log, so that a snapshot really takes the place of some. */
-    private static final RaftLimits LIMITS =
-            new RaftLimits(
-                    512,
-                    1 << 18,
-                    1 << 18,
-                    1 << 18,
-                    100,
-                    20_000,
-                    64L << 20,
-                    Duration.ofSeconds(2),
+    private static final RaftLimits LIMITS = new RaftLimits(
+            512,
+            1 << 18,
+            1 << 18,
+            1 << 18,
+            100,
+            20_000,
+            64L << 20,
+            Duration.ofSeconds(2),
+            Duration.ofMillis(20),
+            new MembershipLimits(
                     Duration.ofMillis(20),
-                    new MembershipLimits(
-                            Duration.ofMillis(20),
-                            new MembershipLimits.Pace(
-                                    Duration.ofMillis(100),
-                                    Duration.ofMillis(20),
-                                    Duration.ofSeconds(5)),
-                            new MembershipLimits.Patience(
-                                    Duration.ofMillis(300),
-                                    Duration.ofSeconds(3),
-                                    Duration.ofMillis(200)),
-                            Duration.ZERO,
-                            Duration.ofSeconds(1),
-                            Duration.ofMillis(100),
-                            Duration.ofSeconds(1)));
+                    new MembershipLimits.Pace(Duration.ofMillis(100), Duration.ofMillis(20), Duration.ofSeconds(5)),
+                    new MembershipLimits.Patience(
+                            Duration.ofMillis(300), Duration.ofSeconds(3), Duration.ofMillis(200)),
+                    Duration.ZERO,
+                    Duration.ofSeconds(1),
+                    Duration.ofMillis(100),
+                    Duration.ofSeconds(1)));
 
     private final Path folder;
     private final long snapshotEntries;
@@ -136,7 +130,8 @@ public final class RaftCluster implements AutoCloseable {
         }
         this.founders = new Founders("test", peerUrls);
         this.founding = founders.membership();
-        founding.members().forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
+        founding.members()
+                .forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
     }
 
     /** The founders. */
@@ -156,8 +151,7 @@ public final class RaftCluster implements AutoCloseable {
 
     /** Connections to the members from a process that is no member. */
     public PeerNetwork network(Optional<PeerTls> speaking) {
-        PeerNetwork network =
-                new PeerNetwork(Optional.empty(), speaking, Optional.empty(), 1 << 20);
+        PeerNetwork network = new PeerNetwork(Optional.empty(), speaking, Optional.empty(), 1 << 20);
         urls.forEach(network::remember);
         return network;
     }
@@ -191,8 +185,7 @@ public final class RaftCluster implements AutoCloseable {
         urls.put(id, url);
     }
 
-    Optional<Membership.Problem> change(MemberId through, Command.OfMembers change)
-            throws Exception {
+    Optional<Membership.Problem> change(MemberId through, Command.OfMembers change) throws Exception {
         return member(through).memberChanges().request(change).get(PATIENCE.toSeconds(), SECONDS);
     }
 
@@ -208,13 +201,12 @@ public final class RaftCluster implements AutoCloseable {
         Files.createDirectories(member);
         Files.write(
                 member.resolve("peers"),
-                ClusterInfoCodec.encode(
-                        new ClusterInfo(
-                                founders,
-                                member(through).applied().state().membership(),
-                                member(through).applied().raftIndex(),
-                                voters(through),
-                                Map.of())));
+                ClusterInfoCodec.encode(new ClusterInfo(
+                        founders,
+                        member(through).applied().state().membership(),
+                        member(through).applied().raftIndex(),
+                        voters(through),
+                        Map.of())));
         return start(id);
     }
 
@@ -251,40 +243,36 @@ public final class RaftCluster implements AutoCloseable {
     public RaftConsensus start(MemberId id) throws IOException {
         long incarnation = starts.merge(id, 1L, Long::sum);
         MemberUrl url = urls.get(id);
-        RaftSettings settings =
-                new RaftSettings(
-                        new RaftSettings.Self(
-                                new Origin(id, incarnation),
-                                data.getOrDefault(id, new DataId(id.value())),
-                                founding.member(id).isPresent()
-                                        ? RaftSettings.Entry.FOUNDED
-                                        : RaftSettings.Entry.JOINED),
-                        new RaftSettings.Cluster(founders, RaftSettings.Reconfiguration.ANY),
-                        new RaftSettings.Port(
-                                Stream.concat(Stream.of(url), Stream.ofNullable(further.get(id)))
-                                        .map(one -> new InetSocketAddress(one.host(), one.port()))
-                                        .toList(),
-                                Optional.ofNullable(tls.get(id)),
-                                Optional.ofNullable(faults.get(id))),
-                        new RaftSettings.Storage(
-                                folder.resolve(id.text()).resolve("wal"),
-                                folder.resolve(id.text()).resolve("snap"),
-                                folder.resolve(id.text()).resolve("peers"),
-                                snapshotEntries,
-                                2),
-                        new RaftSettings.Timing(Duration.ofMillis(50), election),
-                        new Heap(1 << 30));
+        RaftSettings settings = new RaftSettings(
+                new RaftSettings.Self(
+                        new Origin(id, incarnation),
+                        data.getOrDefault(id, new DataId(id.value())),
+                        founding.member(id).isPresent() ? RaftSettings.Entry.FOUNDED : RaftSettings.Entry.JOINED),
+                new RaftSettings.Cluster(founders, RaftSettings.Reconfiguration.ANY),
+                new RaftSettings.Port(
+                        Stream.concat(Stream.of(url), Stream.ofNullable(further.get(id)))
+                                .map(one -> new InetSocketAddress(one.host(), one.port()))
+                                .toList(),
+                        Optional.ofNullable(tls.get(id)),
+                        Optional.ofNullable(faults.get(id))),
+                new RaftSettings.Storage(
+                        folder.resolve(id.text()).resolve("wal"),
+                        folder.resolve(id.text()).resolve("snap"),
+                        folder.resolve(id.text()).resolve("peers"),
+                        snapshotEntries,
+                        2),
+                new RaftSettings.Timing(Duration.ofMillis(50), election),
+                new Heap(1 << 30));
         if (initial.isPresent()) {
             initial.get().restore(settings);
         }
-        RaftConsensus consensus =
-                new RaftConsensus(
-                        settings,
-                        LIMITS,
-                        new Counting(id),
-                        measured.computeIfAbsent(id, _ -> new CountedMeasurements()),
-                        InstantSource.system(),
-                        new Ends(id));
+        RaftConsensus consensus = new RaftConsensus(
+                settings,
+                LIMITS,
+                new Counting(id),
+                measured.computeIfAbsent(id, _ -> new CountedMeasurements()),
+                InstantSource.system(),
+                new Ends(id));
         try {
             consensus.start();
         } catch (IOException e) {
@@ -309,31 +297,28 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public MemberId leader() {
-        await(
-                "a leader that all know",
-                () -> {
-                    List<Leadership> seen =
-                            running.values().stream().map(RaftConsensus::leadership).toList();
-                    return seen.stream().map(Leadership::leader).distinct().count() == 1
-                            && seen.getFirst().leader().isPresent()
-                            && seen.stream().anyMatch(one -> one.role() == Leadership.Role.LEADER);
-                });
+        await("a leader that all know", () -> {
+            List<Leadership> seen =
+                    running.values().stream().map(RaftConsensus::leadership).toList();
+            return seen.stream().map(Leadership::leader).distinct().count() == 1
+                    && seen.getFirst().leader().isPresent()
+                    && seen.stream().anyMatch(one -> one.role() == Leadership.Role.LEADER);
+        });
         return running.values().iterator().next().leadership().leader().orElseThrow();
     }
 
     public MemberId follower() {
         MemberId leader = leader();
-        return running.keySet().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+        return running.keySet().stream()
+                .filter(id -> !id.equals(leader))
+                .findFirst()
+                .orElseThrow();
     }
 
     public Committed<KeyOutcome> set(MemberId through, String key, String value) throws Exception {
-        Command<KeyOutcome> command =
-                new Command.OfKey(
-                        new KeyCommand.Set(
-                                KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER),
-                        NOW);
-        Committed<KeyOutcome> committed =
-                member(through).propose(command).get(PATIENCE.toSeconds(), SECONDS);
+        Command<KeyOutcome> command = new Command.OfKey(
+                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), NOW);
+        Committed<KeyOutcome> committed = member(through).propose(command).get(PATIENCE.toSeconds(), SECONDS);
         if (!(committed.outcome() instanceof KeyOutcome.Done)) {
             throw new AssertionError("not done: " + committed.outcome());
         }
@@ -344,21 +329,19 @@ public final class RaftCluster implements AutoCloseable {
     public void awaitNewestFormat() {
         await(
                 "the newest data format on all members",
-                () ->
-                        running.values().stream()
-                                .allMatch(one ->
-                                        one.applied().state().format() == DataFormat.NEWEST));
+                () -> running.values().stream()
+                        .allMatch(one -> one.applied().state().format() == DataFormat.NEWEST));
     }
 
     public void awaitSameState() {
         await(
                 "all members have the same state",
-                () ->
-                        running.values().stream()
-                                        .map(consensus -> consensus.applied().state().v2().store())
-                                        .distinct()
-                                        .count()
-                                == 1);
+                () -> running.values().stream()
+                                .map(consensus ->
+                                        consensus.applied().state().v2().store())
+                                .distinct()
+                                .count()
+                        == 1);
     }
 
     public static void await(String what, BooleanSupplier condition) {
@@ -386,15 +369,14 @@ public final class RaftCluster implements AutoCloseable {
         for (MemberId id : alive()) {
             CompletableFuture<Void> stopped = new CompletableFuture<>();
             stopping.add(stopped);
-            Thread.ofVirtual()
-                    .start(() -> {
-                        try {
-                            stop(id);
-                            stopped.complete(null);
-                        } catch (IOException | RuntimeException e) {
-                            stopped.completeExceptionally(e);
-                        }
-                    });
+            Thread.ofVirtual().start(() -> {
+                try {
+                    stop(id);
+                    stopped.complete(null);
+                } catch (IOException | RuntimeException e) {
+                    stopped.completeExceptionally(e);
+                }
+            });
         }
         try {
             CompletableFuture.allOf(stopping.toArray(CompletableFuture[]::new)).join();

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftConsensusTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aSingleMemberCommitsAndStillKnowsAfterARestart() throws Exception {
@@ -104,26 +105,24 @@ class RaftConsensusTest {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.leader();
-            long before =
-                    cluster.set(cluster.ids().getFirst(), "/first", "x")
-                            .applied()
-                            .state()
-                            .v2()
-                            .store()
-                            .etcdIndex();
+            long before = cluster.set(cluster.ids().getFirst(), "/first", "x")
+                    .applied()
+                    .state()
+                    .v2()
+                    .store()
+                    .etcdIndex();
             List<CompletableFuture<Void>> all = new ArrayList<>();
             for (MemberId id : cluster.ids()) {
                 all.add(CompletableFuture.runAsync(() -> writeMany(cluster, id, 200)));
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
             cluster.awaitSameState();
-            assertThat(
-                            cluster.member(cluster.ids().getFirst())
-                                    .applied()
-                                    .state()
-                                    .v2()
-                                    .store()
-                                    .etcdIndex())
+            assertThat(cluster.member(cluster.ids().getFirst())
+                            .applied()
+                            .state()
+                            .v2()
+                            .store()
+                            .etcdIndex())
                     .isEqualTo(before + 3 * 200);
         }
     }
@@ -151,8 +150,7 @@ class RaftConsensusTest {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId lonely = cluster.ids().getFirst();
             cluster.start(lonely);
-            assertThatThrownBy(() -> cluster.set(lonely, "/a", "1"))
-                    .hasCauseInstanceOf(NotCommittedException.class);
+            assertThatThrownBy(() -> cluster.set(lonely, "/a", "1")).hasCauseInstanceOf(NotCommittedException.class);
             assertThatThrownBy(() -> cluster.member(lonely).readBarrier().get(30, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(NotCommittedException.class);
         }
@@ -165,13 +163,12 @@ class RaftConsensusTest {
             MemberId follower = cluster.follower();
             MemberId leader = cluster.leader();
             for (int i = 0; i < 100; i++) {
-                long written =
-                        cluster.set(leader, "/n", "v" + i)
-                                .applied()
-                                .state()
-                                .v2()
-                                .store()
-                                .etcdIndex();
+                long written = cluster.set(leader, "/n", "v" + i)
+                        .applied()
+                        .state()
+                        .v2()
+                        .store()
+                        .etcdIndex();
                 Applied read = cluster.member(follower).readBarrier().get(10, TimeUnit.SECONDS);
                 assertThat(read.state().v2().store().etcdIndex()).isGreaterThanOrEqualTo(written);
             }
@@ -187,17 +184,14 @@ class RaftConsensusTest {
 
             // The last entry is no command then.
             MemberId next = cluster.follower();
-            RaftCluster.await(
-                    next + " leads",
-                    () -> {
-                        var _ =
-                                cluster.member(next)
-                                        .administration()
-                                        .makeLeader(next)
-                                        .handle((_, _) -> true)
-                                        .join();
-                        return cluster.leader().equals(next);
-                    });
+            RaftCluster.await(next + " leads", () -> {
+                var _ = cluster.member(next)
+                        .administration()
+                        .makeLeader(next)
+                        .handle((_, _) -> true)
+                        .join();
+                return cluster.leader().equals(next);
+            });
             assertReadsWithoutEntry(cluster);
         }
     }
@@ -206,8 +200,7 @@ class RaftConsensusTest {
         for (MemberId member : cluster.ids()) {
             // On a busy machine one goes through the log now and then.
             RaftCluster.await(
-                    "a read that the leader's index was enough for",
-                    () -> readsWithoutEntry(cluster, member));
+                    "a read that the leader's index was enough for", () -> readsWithoutEntry(cluster, member));
         }
     }
 
@@ -229,13 +222,12 @@ class RaftConsensusTest {
             long written = 0;
             for (int i = 0; i < 5; i++) {
                 for (int j = 0; j < 200; j++) {
-                    written =
-                            cluster.set(alone, "/n", "v" + j)
-                                    .applied()
-                                    .state()
-                                    .v2()
-                                    .store()
-                                    .etcdIndex();
+                    written = cluster.set(alone, "/n", "v" + j)
+                            .applied()
+                            .state()
+                            .v2()
+                            .store()
+                            .etcdIndex();
                 }
                 cluster.stop(alone);
                 Applied read = cluster.start(alone).readBarrier().get(10, TimeUnit.SECONDS);
@@ -295,9 +287,7 @@ class RaftConsensusTest {
                 cluster.set(leader, "/k" + i % 100, "v" + i);
             }
             Path newest = newestSnapshot(leader);
-            Files.copy(
-                    newest,
-                    folder.resolve(away.text()).resolve("snap").resolve(newest.getFileName()));
+            Files.copy(newest, folder.resolve(away.text()).resolve("snap").resolve(newest.getFileName()));
 
             cluster.start(away);
 
@@ -341,7 +331,6 @@ class RaftConsensusTest {
     }
 
     private static boolean valueOf(RaftCluster cluster, MemberId at, String key) {
-        return cluster.member(at).applied().state().v2().store().get(KeyPath.of(key))
-                instanceof Lookup.Found;
+        return cluster.member(at).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
     }
 }

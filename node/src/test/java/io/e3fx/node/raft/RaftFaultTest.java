@@ -40,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftFaultTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aBatchThatIsSentAgainToTheNextLeaderIsAppliedOnce() throws Exception {
@@ -52,11 +53,19 @@ class RaftFaultTest {
             sendUntilTaken(links, first, batch);
             cluster.stop(first);
             MemberId second = cluster.leader();
-            long before =
-                    cluster.set(second, "/mark", "1").applied().state().v2().store().etcdIndex();
+            long before = cluster.set(second, "/mark", "1")
+                    .applied()
+                    .state()
+                    .v2()
+                    .store()
+                    .etcdIndex();
             sendUntilTaken(links, second, batch);
-            long after =
-                    cluster.set(second, "/mark", "2").applied().state().v2().store().etcdIndex();
+            long after = cluster.set(second, "/mark", "2")
+                    .applied()
+                    .state()
+                    .v2()
+                    .store()
+                    .etcdIndex();
             assertThat(after).isEqualTo(before + 1);
             cluster.start(first);
             cluster.awaitSameState();
@@ -97,8 +106,7 @@ class RaftFaultTest {
                     cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
             List<CompletableFuture<Committed<KeyOutcome>>> all = new ArrayList<>();
             cluster.stop(others.getFirst());
-            CompletableFuture<Void> stopping =
-                    CompletableFuture.runAsync(() -> stop(cluster, others.getLast()));
+            CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> stop(cluster, others.getLast()));
             while (!stopping.isDone()) {
                 CompletableFuture<Committed<KeyOutcome>> next =
                         cluster.member(leader).propose(set("/k" + all.size()));
@@ -114,13 +122,9 @@ class RaftFaultTest {
             Applied applied = cluster.set(leader, "/after", "x").applied();
             List<String> broken = new ArrayList<>();
             for (int i = 0; i < all.size(); i++) {
-                boolean isThere =
-                        applied.state().v2().store().get(KeyPath.of("/k" + i))
-                                instanceof Lookup.Found;
+                boolean isThere = applied.state().v2().store().get(KeyPath.of("/k" + i)) instanceof Lookup.Found;
                 CompletableFuture<Committed<KeyOutcome>> one = all.get(i);
-                if (isThere
-                        && one.isCompletedExceptionally()
-                        && one.exceptionNow() instanceof NotCommittedException) {
+                if (isThere && one.isCompletedExceptionally() && one.exceptionNow() instanceof NotCommittedException) {
                     broken.add("/k" + i);
                 }
                 if (!isThere && !one.isCompletedExceptionally()) {
@@ -145,13 +149,11 @@ class RaftFaultTest {
             CompletableFuture<Committed<KeyOutcome>> alone =
                     cluster.member(leader).propose(set("/alone"));
             RaftCluster.await(
-                    "it steps down",
-                    () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
+                    "it steps down", () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
             long backAt = System.nanoTime();
             cluster.start(others.getFirst());
             cluster.set(leader, "/after", "x");
-            assertThat(Duration.ofNanos(System.nanoTime() - backAt))
-                    .isLessThan(Duration.ofSeconds(6));
+            assertThat(Duration.ofNanos(System.nanoTime() - backAt)).isLessThan(Duration.ofSeconds(6));
             await(alone, Duration.ofSeconds(30));
             assertThat(alone).isDone();
         }
@@ -220,12 +222,10 @@ class RaftFaultTest {
     }
 
     private static void sendUntilTaken(PeerLinks links, MemberId leader, byte[] batch) {
-        RaftCluster.await(
-                "the leader takes it",
-                () -> {
-                    CompletableFuture<Void> answer = links.propose(leader, batch);
-                    return answer.handle((done, failure) -> failure == null).join();
-                });
+        RaftCluster.await("the leader takes it", () -> {
+            CompletableFuture<Void> answer = links.propose(leader, batch);
+            return answer.handle((done, failure) -> failure == null).join();
+        });
     }
 
     private static void await(CompletableFuture<?> future, Duration most) {
@@ -271,8 +271,7 @@ class RaftFaultTest {
     }
 
     private static PeerLinks links(RaftCluster cluster) {
-        return new PeerLinks(
-                cluster.clusterId(), cluster.network(Optional.empty()), Duration.ofSeconds(5));
+        return new PeerLinks(cluster.clusterId(), cluster.network(Optional.empty()), Duration.ofSeconds(5));
     }
 
     private static Command<KeyOutcome> set(String key) {
@@ -281,15 +280,12 @@ class RaftFaultTest {
 
     private static Command<KeyOutcome> set(String key, String value) {
         return new Command.OfKey(
-                new KeyCommand.Set(
-                        KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER),
-                RaftCluster.NOW);
+                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), RaftCluster.NOW);
     }
 
     private static Command<KeyOutcome> inOrder(String directory) {
         return new Command.OfKey(
-                new KeyCommand.CreateInOrder(
-                        KeyPath.of(directory), new Content.Value(Bytes.of("x")), Expiry.NEVER),
+                new KeyCommand.CreateInOrder(KeyPath.of(directory), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }
 

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftFoundingTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void twoOfThreeFoundAClusterAndTheThirdComesLater() throws Exception {
@@ -76,11 +77,8 @@ class RaftFoundingTest {
             assertThat(cluster.member(leader).applied().state().membership().member(forgetful))
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
             // The answers to the questions of its first start; Joining refuses it then.
-            List<ClusterInfo> told =
-                    new PeerQuestions(Optional.empty())
-                            .tell(
-                                    List.of(new MemberUrl("http://" + cluster.address(leader))),
-                                    Duration.ofSeconds(5));
+            List<ClusterInfo> told = new PeerQuestions(Optional.empty())
+                    .tell(List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(told.getFirst().met()).containsEntry(forgetful, data(forgetful));
 
             // As if it could ask no member then.

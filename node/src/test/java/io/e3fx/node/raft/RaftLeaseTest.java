@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftLeaseTest {
     private static final long LEASE = 7;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private RaftCluster cluster;
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
 
@@ -81,8 +83,7 @@ class RaftLeaseTest {
         RaftCluster.await("a second", () -> isBelow(before.minusSeconds(1), next));
 
         cluster.stop(old);
-        assertThat(left(next).orElseThrow())
-                .isBetween(before.minusMillis(900), before.plusSeconds(1));
+        assertThat(left(next).orElseThrow()).isBetween(before.minusMillis(900), before.plusSeconds(1));
         assertThat(renew(next)).contains(Duration.ofSeconds(60));
     }
 
@@ -99,10 +100,9 @@ class RaftLeaseTest {
     }
 
     private void propose(MemberId through, V3Request<?> request) throws Exception {
-        var _ =
-                cluster.member(through)
-                        .propose(new Command.OfV3<>(request, RaftCluster.NOW))
-                        .get(30, TimeUnit.SECONDS);
+        var _ = cluster.member(through)
+                .propose(new Command.OfV3<>(request, RaftCluster.NOW))
+                .get(30, TimeUnit.SECONDS);
     }
 
     private Optional<Duration> renew(MemberId through) throws Exception {

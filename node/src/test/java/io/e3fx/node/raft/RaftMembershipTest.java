@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftMembershipTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aMemberThatWasAddedAndNeverStartedNeitherVotesNorBlocksWrites() throws Exception {
@@ -118,11 +119,10 @@ class RaftMembershipTest {
             Path own = folder.resolve("" + removesLeader);
             try (RaftCluster cluster = running(own, 2, NO_SNAPSHOTS)) {
                 MemberId removed = removesLeader ? cluster.leader() : cluster.follower();
-                MemberId other =
-                        cluster.ids().stream()
-                                .filter(id -> !id.equals(removed))
-                                .findFirst()
-                                .orElseThrow();
+                MemberId other = cluster.ids().stream()
+                        .filter(id -> !id.equals(removed))
+                        .findFirst()
+                        .orElseThrow();
                 cluster.remove(other, removed);
                 RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
                 cluster.stop(removed);
@@ -141,18 +141,15 @@ class RaftMembershipTest {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId removed = cluster.leader();
             MemberId staying = cluster.follower();
-            var _ =
-                    cluster.member(removed)
-                            .propose(new Command.RemoveMember(removed, RaftCluster.NOW));
+            var _ = cluster.member(removed).propose(new Command.RemoveMember(removed, RaftCluster.NOW));
             RaftCluster.await(
                     "it is known",
-                    () ->
-                            cluster.member(staying)
-                                    .applied()
-                                    .state()
-                                    .membership()
-                                    .removed()
-                                    .contains(removed));
+                    () -> cluster.member(staying)
+                            .applied()
+                            .state()
+                            .membership()
+                            .removed()
+                            .contains(removed));
             cluster.stop(removed);
             cluster.stop(staying);
             cluster.start(staying);
@@ -195,11 +192,10 @@ class RaftMembershipTest {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId moving = cluster.follower();
             MemberId leader = cluster.leader();
-            MemberId other =
-                    cluster.ids().stream()
-                            .filter(id -> !id.equals(moving) && !id.equals(leader))
-                            .findFirst()
-                            .orElseThrow();
+            MemberId other = cluster.ids().stream()
+                    .filter(id -> !id.equals(moving) && !id.equals(leader))
+                    .findFirst()
+                    .orElseThrow();
             cluster.move(leader, moving, RaftCluster.freeUrl());
             cluster.set(leader, "/before", "1");
             cluster.stop(moving);
@@ -225,13 +221,13 @@ class RaftMembershipTest {
             MemberId staying = cluster.leader();
             MemberId moving = cluster.follower();
             MemberUrl url = RaftCluster.freeUrl();
-            var _ =
-                    cluster.member(staying)
-                            .propose(new Command.MoveMember(moving, List.of(url), RaftCluster.NOW));
+            var _ = cluster.member(staying).propose(new Command.MoveMember(moving, List.of(url), RaftCluster.NOW));
             RaftCluster.await("it is known", () -> knows(cluster, staying, url));
             cluster.stop(staying);
             Path kept = folder.resolve(staying.text()).resolve("peers");
-            assertThat(ClusterInfoCodec.decode(Files.readAllBytes(kept)).membership().members())
+            assertThat(ClusterInfoCodec.decode(Files.readAllBytes(kept))
+                            .membership()
+                            .members())
                     .anyMatch(member -> member.peerUrls().contains(url));
         }
     }
@@ -242,9 +238,7 @@ class RaftMembershipTest {
             for (MemberId id : cluster.ids()) {
                 MemberUrl url = RaftCluster.freeUrl();
                 cluster.move(cluster.leader(), id, url);
-                RaftCluster.await(
-                        "all know",
-                        () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
+                RaftCluster.await("all know", () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
                 cluster.stop(id);
                 cluster.start(id);
                 cluster.set(id, "/" + id, "1");
@@ -319,10 +313,9 @@ class RaftMembershipTest {
             MemberId leader = cluster.leader();
             MemberId removed = cluster.follower();
             cluster.set(leader, "/a", "1");
-            var committed =
-                    cluster.member(leader)
-                            .propose(new Command.RemoveMember(removed, RaftCluster.NOW))
-                            .get(10, TimeUnit.SECONDS);
+            var committed = cluster.member(leader)
+                    .propose(new Command.RemoveMember(removed, RaftCluster.NOW))
+                    .get(10, TimeUnit.SECONDS);
             assertThat(committed.outcome()).isEmpty();
             cluster.stop(leader);
             List<MemberId> rest = new ArrayList<>(cluster.ids());
@@ -368,8 +361,7 @@ class RaftMembershipTest {
     }
 
     /** Starts a cluster whose members are on record with their data directories, as processes are soon after their start. */
-    private static RaftCluster running(Path folder, int members, long snapshotEntries)
-            throws Exception {
+    private static RaftCluster running(Path folder, int members, long snapshotEntries) throws Exception {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
         cluster.startAll();
         for (MemberId id : cluster.ids()) {
@@ -380,21 +372,14 @@ class RaftMembershipTest {
 
     /** Again and again, as a process does: at first there may be no leader for longer than a request lasts. */
     private static void publish(RaftCluster cluster, MemberId id) {
-        Command<?> publication =
-                new Command.Publish(
-                        id,
-                        "m",
-                        List.of(new MemberUrl("http://c:1")),
-                        new DataId(id.value()),
-                        1 << 30,
-                        RaftCluster.NOW);
+        Command<?> publication = new Command.Publish(
+                id, "m", List.of(new MemberUrl("http://c:1")), new DataId(id.value()), 1 << 30, RaftCluster.NOW);
         RaftCluster.await(
                 "it is on record",
-                () ->
-                        cluster.member(id)
-                                .propose(publication)
-                                .handle((_, failure) -> failure == null)
-                                .join());
+                () -> cluster.member(id)
+                        .propose(publication)
+                        .handle((_, failure) -> failure == null)
+                        .join());
     }
 
     private static void delete(Path path) throws IOException {

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReplicatedStateTest {
     private static final State FOUNDING =
-            State.founding(
-                    Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private final List<String> failures = new ArrayList<>();
 
@@ -39,8 +38,7 @@ class ReplicatedStateTest {
         state.notifyTermIndexUpdated(1, 0);
         state.notifyTermIndexUpdated(1, 1);
 
-        assertThatThrownBy(() -> state.notifyTermIndexUpdated(1, 3))
-                .hasMessageContaining("the state holds entry 1");
+        assertThatThrownBy(() -> state.notifyTermIndexUpdated(1, 3)).hasMessageContaining("the state holds entry 1");
 
         assertThat(failures).containsExactly("entry 3 of the log cannot be applied");
         assertThat(state.applied().raftIndex()).isEqualTo(1);
@@ -50,16 +48,14 @@ class ReplicatedStateTest {
     @Test
     void aWriteThatTheEndOfTheMemberBreaksOffIsNoFailure(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);
-        Thread log =
-                Thread.ofPlatform()
-                        .start(() -> {
-                            var _ = state.data().flush(1);
-                            try {
-                                var _ = new LinkedBlockingQueue<>().poll(1, TimeUnit.HOURS);
-                            } catch (InterruptedException _) {
-                                state.notifyLogFailed(new ClosedByInterruptException(), null);
-                            }
-                        });
+        Thread log = Thread.ofPlatform().start(() -> {
+            var _ = state.data().flush(1);
+            try {
+                var _ = new LinkedBlockingQueue<>().poll(1, TimeUnit.HOURS);
+            } catch (InterruptedException _) {
+                state.notifyLogFailed(new ClosedByInterruptException(), null);
+            }
+        });
         RaftCluster.await("it waits", () -> log.getState() == Thread.State.TIMED_WAITING);
 
         state.close();

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedCallTest {
     private static final State STATE =
-            State.founding(
-                    Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
     private static final Applied APPLIED = new Applied(STATE, 1, 1);
 
     private final Deque<CompletableFuture<Applied>> begun = new ArrayDeque<>();
@@ -69,13 +68,12 @@ class SharedCallTest {
     @Test
     void aBarrierThatCannotBeginFailsItsReads() {
         AtomicInteger tries = new AtomicInteger();
-        SharedCall<Applied> broken =
-                new SharedCall<>(() -> {
-                    if (tries.incrementAndGet() == 1) {
-                        throw new IllegalStateException("the group is gone");
-                    }
-                    return CompletableFuture.completedFuture(APPLIED);
-                });
+        SharedCall<Applied> broken = new SharedCall<>(() -> {
+            if (tries.incrementAndGet() == 1) {
+                throw new IllegalStateException("the group is gone");
+            }
+            return CompletableFuture.completedFuture(APPLIED);
+        });
 
         assertThat(broken.ask()).isCompletedExceptionally();
         assertThat(broken.ask()).isCompletedWithValue(APPLIED);
@@ -86,14 +84,13 @@ class SharedCallTest {
     void anErrorFailsItsReadsAndNoOthers() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger asked = new AtomicInteger();
-        SharedCall<Applied> broken =
-                new SharedCall<>(() -> {
-                    return switch (asked.incrementAndGet()) {
-                        case 1, 3 -> throw new AssertionError("no memory");
-                        case 2 -> gate;
-                        default -> CompletableFuture.completedFuture(APPLIED);
-                    };
-                });
+        SharedCall<Applied> broken = new SharedCall<>(() -> {
+            return switch (asked.incrementAndGet()) {
+                case 1, 3 -> throw new AssertionError("no memory");
+                case 2 -> gate;
+                default -> CompletableFuture.completedFuture(APPLIED);
+            };
+        });
 
         assertThat(broken.ask()).isCompletedExceptionally();
         CompletableFuture<Applied> second = broken.ask();
@@ -111,11 +108,8 @@ class SharedCallTest {
         AtomicInteger done = new AtomicInteger();
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger asked = new AtomicInteger();
-        SharedCall<Applied> chained =
-                new SharedCall<>(() ->
-                        asked.incrementAndGet() == 1
-                                ? gate
-                                : CompletableFuture.completedFuture(APPLIED));
+        SharedCall<Applied> chained = new SharedCall<>(
+                () -> asked.incrementAndGet() == 1 ? gate : CompletableFuture.completedFuture(APPLIED));
         var _ = chained.ask();
         follow(chained, done, 100_000);
 
@@ -125,13 +119,11 @@ class SharedCallTest {
     }
 
     private static void follow(SharedCall<Applied> chained, AtomicInteger done, int most) {
-        var _ =
-                chained.ask()
-                        .thenRun(() -> {
-                            if (done.incrementAndGet() < most) {
-                                follow(chained, done, most);
-                            }
-                        });
+        var _ = chained.ask().thenRun(() -> {
+            if (done.incrementAndGet() < most) {
+                follow(chained, done, most);
+            }
+        });
     }
 
     private CompletableFuture<Applied> begin() {

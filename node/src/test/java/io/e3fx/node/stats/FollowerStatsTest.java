@@ -13,10 +13,7 @@ final class FollowerStatsTest {
     void aFollowerThatNeverAnsweredHasEtcdsNumbers() {
         assertThat(stats.of("a"))
                 .isEqualTo(
-                        new FollowerStats.Reading(
-                                new FollowerStats.Latency(0, 0, 0, 9223372036854775808.0, 0),
-                                0,
-                                0));
+                        new FollowerStats.Reading(new FollowerStats.Latency(0, 0, 0, 9223372036854775808.0, 0), 0, 0));
     }
 
     @Test

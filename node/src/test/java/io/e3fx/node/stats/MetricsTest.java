@@ -26,8 +26,7 @@ final class MetricsTest {
         assertThat(count(text, "keys", "GET", "200")).isEqualTo("2");
         assertThat(count(text, "keys", "GET", "404")).isEqualTo("1");
         assertThat(count(text, "members", "POST", "201")).isEqualTo("1");
-        String bucket =
-                "e3fx_http_request_duration_seconds_bucket{code=\"200\",endpoint=\"keys\",method=\"GET\",le=";
+        String bucket = "e3fx_http_request_duration_seconds_bucket{code=\"200\",endpoint=\"keys\",method=\"GET\",le=";
         assertThat(value(text, bucket + "\"0.002\"}")).isEqualTo("0");
         assertThat(value(text, bucket + "\"0.004\"}")).isEqualTo("2");
         assertThat(value(text, bucket + "\"+Inf\"}")).isEqualTo("2");
@@ -61,8 +60,10 @@ final class MetricsTest {
         String duration = "etcd_http_successful_duration_seconds";
         assertThat(value(text, duration + "_count{method=\"PUT\"}")).isEqualTo("2");
         assertThat(value(text, duration + "_sum{method=\"PUT\"}")).isEqualTo("0.004");
-        assertThat(value(text, duration + "_bucket{method=\"PUT\",le=\"0.001\"}")).isEqualTo("1");
-        assertThat(value(text, duration + "_bucket{method=\"PUT\",le=\"+Inf\"}")).isEqualTo("2");
+        assertThat(value(text, duration + "_bucket{method=\"PUT\",le=\"0.001\"}"))
+                .isEqualTo("1");
+        assertThat(value(text, duration + "_bucket{method=\"PUT\",le=\"+Inf\"}"))
+                .isEqualTo("2");
         assertThat(text).doesNotContain("etcd_http_received_total{method=\"GET\"}");
     }
 
@@ -76,7 +77,8 @@ final class MetricsTest {
         String text = text();
         assertThat(value(text, "etcd_network_peer_round_trip_time_seconds_sum{To=\"a\"}"))
                 .isEqualTo("0.002");
-        assertThat(value(text, "etcd_network_peer_sent_failures_total{To=\"b\"}")).isEqualTo("1.0");
+        assertThat(value(text, "etcd_network_peer_sent_failures_total{To=\"b\"}"))
+                .isEqualTo("1.0");
         assertThat(value(text, "etcd_network_peer_sent_bytes_total{To=\"a\"}")).isEqualTo("100.0");
         assertThat(value(text, "etcd_network_peer_received_bytes_total{From=\"b\"}"))
                 .isEqualTo("50.0");
@@ -130,15 +132,15 @@ final class MetricsTest {
     void theRuntimeAndTheProcessAreMeasuredToo() throws IOException {
         assertThat(text())
                 .contains("process_cpu_seconds_total ", "jvm_threads_current ")
-                .contains(
-                        "jvm_memory_used_bytes{area=\"heap\"}", "jvm_gc_collection_seconds_count");
+                .contains("jvm_memory_used_bytes{area=\"heap\"}", "jvm_gc_collection_seconds_count");
     }
 
     @Test
     void everythingIsExplained() throws IOException {
         List<String> lines = text().lines().toList();
         assertThat(lines.stream().filter(line -> line.startsWith("# TYPE")).count())
-                .isEqualTo(lines.stream().filter(line -> line.startsWith("# HELP")).count());
+                .isEqualTo(
+                        lines.stream().filter(line -> line.startsWith("# HELP")).count());
     }
 
     private static String count(String text, String endpoint, String method, String code) {
@@ -157,30 +159,20 @@ final class MetricsTest {
     }
 
     private String text() throws IOException {
-        MemberStatus status =
-                new MemberStatus(
-                        new MemberStatus.Identity("8e9e", "3.4.23", "3.4.0"),
-                        new MemberStatus.Raft(
-                                MemberStatus.Role.LED,
-                                2,
-                                3,
-                                new MemberStatus.Log(5, 13, 12, 11, -1),
-                                7,
-                                8),
-                        new MemberStatus.Store(
-                                21,
-                                22,
-                                23,
-                                24,
-                                25,
-                                List.of(
-                                        new MemberStatus.Operation(
-                                                MemberStatus.Kind.READ, "getRecursive", 4, 1),
-                                        new MemberStatus.Operation(
-                                                MemberStatus.Kind.WRITE, "set", 6, 2),
-                                        new MemberStatus.Operation(
-                                                MemberStatus.Kind.EXPIRY, "expire", 9, 0))),
-                        new MemberStatus.Mvcc(31, 32));
+        MemberStatus status = new MemberStatus(
+                new MemberStatus.Identity("8e9e", "3.4.23", "3.4.0"),
+                new MemberStatus.Raft(MemberStatus.Role.LED, 2, 3, new MemberStatus.Log(5, 13, 12, 11, -1), 7, 8),
+                new MemberStatus.Store(
+                        21,
+                        22,
+                        23,
+                        24,
+                        25,
+                        List.of(
+                                new MemberStatus.Operation(MemberStatus.Kind.READ, "getRecursive", 4, 1),
+                                new MemberStatus.Operation(MemberStatus.Kind.WRITE, "set", 6, 2),
+                                new MemberStatus.Operation(MemberStatus.Kind.EXPIRY, "expire", 9, 0))),
+                new MemberStatus.Mvcc(31, 32));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         metrics.writeTo(bytes, status);
         return bytes.toString(UTF_8);

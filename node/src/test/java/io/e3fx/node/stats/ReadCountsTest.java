@@ -20,9 +20,7 @@ final class ReadCountsTest {
         counts.found(ReadCounts.Depth.TREE);
         counts.missed(ReadCounts.Depth.TREE);
         counts.found(ReadCounts.Depth.NODE);
-        assertThat(counts.sinceStart(ReadCounts.Depth.TREE))
-                .isEqualTo(new ReadCounts.Reading(1, 1));
-        assertThat(counts.sinceStart(ReadCounts.Depth.NODE))
-                .isEqualTo(new ReadCounts.Reading(1, 0));
+        assertThat(counts.sinceStart(ReadCounts.Depth.TREE)).isEqualTo(new ReadCounts.Reading(1, 1));
+        assertThat(counts.sinceStart(ReadCounts.Depth.NODE)).isEqualTo(new ReadCounts.Reading(1, 0));
     }
 }

@@ -34,7 +34,9 @@ class DataFolderTest {
     private static final MemberId A = MemberId.founding(PAIR.get("a"), "t");
     private static final MemberId B = MemberId.founding(PAIR.get("b"), "t");
 
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
+
     private Path dataDir;
 
     @BeforeEach
@@ -66,17 +68,18 @@ class DataFolderTest {
     @Test
     void whatIsMadeIsForItsOwnerAlone() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
-            assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix")).isTrue();
+            assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix"))
+                    .isTrue();
             assertThat(List.of(dataDir, folder.log(), member(".")))
-                    .allSatisfy(made ->
-                            assertThat(Files.getPosixFilePermissions(made))
-                                    .isEqualTo(PosixFilePermissions.fromString("rwx------")));
+                    .allSatisfy(made -> assertThat(Files.getPosixFilePermissions(made))
+                            .isEqualTo(PosixFilePermissions.fromString("rwx------")));
         }
     }
 
     @Test
     void aFolderThatIsThereStaysAsOpenAsItIs() throws Exception {
-        assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix")).isTrue();
+        assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix"))
+                .isTrue();
         Files.createDirectories(dataDir);
         Set<PosixFilePermission> before = Files.getPosixFilePermissions(dataDir);
         try (DataFolder _ = open(new Flags("a", "t", PAIR))) {
@@ -122,8 +125,7 @@ class DataFolderTest {
         open(new Flags("a", "t", PAIR)).close();
         SortedMap<String, List<MemberUrl>> others = new TreeMap<>(Map.of("a", urls("http://x:9")));
         try (DataFolder again = open(new Flags("a", "other", others))) {
-            assertThat(again.identity())
-                    .isEqualTo(identity("a", "t", PAIR, NOW.toEpochMilli() + 1));
+            assertThat(again.identity()).isEqualTo(identity("a", "t", PAIR, NOW.toEpochMilli() + 1));
         }
     }
 
@@ -156,8 +158,7 @@ class DataFolderTest {
     @Test
     void aSiblingsDirectoryIsRefusedThoughTheNameIsTheSame() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
-        SortedMap<String, List<MemberUrl>> swapped =
-                new TreeMap<>(Map.of("a", PAIR.get("b"), "b", PAIR.get("a")));
+        SortedMap<String, List<MemberUrl>> swapped = new TreeMap<>(Map.of("a", PAIR.get("b"), "b", PAIR.get("a")));
         assertThat(new Flags("a", "t", swapped).memberId()).contains(B);
         assertRefused(
                 new Flags("a", "t", swapped),
@@ -167,30 +168,23 @@ class DataFolderTest {
 
     @Test
     void oneThatJoinedInTheFoundersPlaceOfItsNameStartsAgainWithTheSameFlags() throws Exception {
-        Identity rejoined =
-                new Identity(
-                        "a",
-                        new Founders("t", PAIR),
-                        Optional.of(new MemberId(77)),
-                        new DataId(5),
-                        0);
-        DataFolder.IdentitySource flags =
-                new DataFolder.IdentitySource() {
-                    @Override
-                    public String name() {
-                        return "a";
-                    }
+        Identity rejoined = new Identity("a", new Founders("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
+        DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {
+            @Override
+            public String name() {
+                return "a";
+            }
 
-                    @Override
-                    public DataFolder.BootstrapResult identify() {
-                        return new DataFolder.BootstrapResult(rejoined, Optional.empty());
-                    }
+            @Override
+            public DataFolder.BootstrapResult identify() {
+                return new DataFolder.BootstrapResult(rejoined, Optional.empty());
+            }
 
-                    @Override
-                    public Optional<MemberId> memberId() {
-                        return Optional.of(A);
-                    }
-                };
+            @Override
+            public Optional<MemberId> memberId() {
+                return Optional.of(A);
+            }
+        };
         DataFolder.open(dataDir, Optional.empty(), flags, NOW).close();
         try (DataFolder again = DataFolder.open(dataDir, Optional.empty(), flags, NOW)) {
             assertThat(again.identity().memberId()).isEqualTo(new MemberId(77));
@@ -208,9 +202,7 @@ class DataFolderTest {
     @Test
     void aSecondOpenerIsRefusedWhileTheFirstIsOpen() throws Exception {
         try (DataFolder _ = open(new Flags("a", "t", PAIR))) {
-            assertRefused(
-                    new Flags("a", "t", PAIR),
-                    "data directory " + dataDir + " is in use by another process");
+            assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir + " is in use by another process");
         }
         open(new Flags("a", "t", PAIR)).close();
     }
@@ -226,10 +218,7 @@ class DataFolderTest {
     void aFileInThePlaceOfTheDirectoryIsRefused() throws Exception {
         Files.createDirectories(dataDir.getParent());
         Files.createFile(dataDir);
-        assertRefused(
-                new Flags("a", "t", PAIR),
-                "cannot use data directory " + dataDir + ": ",
-                "a directory");
+        assertRefused(new Flags("a", "t", PAIR), "cannot use data directory " + dataDir + ": ", "a directory");
     }
 
     @Test
@@ -252,20 +241,14 @@ class DataFolderTest {
         open(new Flags("a", "t", PAIR)).close();
         Files.createDirectory(member("wal").resolve("group"));
         Files.delete(member("identity"));
-        assertRefused(
-                new Flags("a", "t", PAIR),
-                "data directory " + dataDir,
-                "member/identity is missing");
+        assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
     }
 
     @Test
     void snapshotsWithoutAnIdentityAreRefused() throws Exception {
         Files.createDirectories(member("snap"));
         Files.createFile(member("snap").resolve("1.snap"));
-        assertRefused(
-                new Flags("a", "t", PAIR),
-                "data directory " + dataDir,
-                "member/identity is missing");
+        assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
     }
 
     @Test
@@ -381,16 +364,8 @@ class DataFolderTest {
     }
 
     private static Identity identity(
-            String name,
-            String token,
-            SortedMap<String, List<MemberUrl>> founders,
-            long incarnation) {
-        return new Identity(
-                name,
-                new Founders(token, founders),
-                Optional.empty(),
-                new DataId(0xda7a),
-                incarnation);
+            String name, String token, SortedMap<String, List<MemberUrl>> founders, long incarnation) {
+        return new Identity(name, new Founders(token, founders), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private static List<MemberUrl> urls(String text) {
@@ -398,11 +373,7 @@ class DataFolderTest {
     }
 
     /** The flags of a command line. */
-    private record Flags(
-            String name,
-            String token,
-            SortedMap<String, List<MemberUrl>> founders,
-            Optional<byte[]> peers)
+    private record Flags(String name, String token, SortedMap<String, List<MemberUrl>> founders, Optional<byte[]> peers)
             implements DataFolder.IdentitySource {
         Flags(String name, String token, SortedMap<String, List<MemberUrl>> founders) {
             this(name, token, founders, Optional.empty());
@@ -418,8 +389,7 @@ class DataFolderTest {
 
         @Override
         public Optional<MemberId> memberId() {
-            return Optional.ofNullable(founders.get(name))
-                    .map(urls -> MemberId.founding(urls, token));
+            return Optional.ofNullable(founders.get(name)).map(urls -> MemberId.founding(urls, token));
         }
     }
 }

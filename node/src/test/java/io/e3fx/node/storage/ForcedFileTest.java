@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ForcedFileTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path half;
     private Path target;
 
@@ -60,13 +62,10 @@ class ForcedFileTest {
     @Test
     void theOldFileCanBeReadWhileTheNewOneIsWritten() throws Exception {
         Files.write(target, new byte[] {1});
-        ForcedFile.write(
-                half,
-                target,
-                out -> {
-                    out.write(2);
-                    assertThat(target).hasBinaryContent(new byte[] {1});
-                });
+        ForcedFile.write(half, target, out -> {
+            out.write(2);
+            assertThat(target).hasBinaryContent(new byte[] {1});
+        });
         assertThat(target).hasBinaryContent(new byte[] {2});
     }
 
@@ -79,12 +78,9 @@ class ForcedFileTest {
     }
 
     private void failHalfWay() throws IOException {
-        ForcedFile.write(
-                half,
-                target,
-                out -> {
-                    out.write(new byte[] {7, 7});
-                    throw new IOException("full");
-                });
+        ForcedFile.write(half, target, out -> {
+            out.write(new byte[] {7, 7});
+            throw new IOException("full");
+        });
     }
 }

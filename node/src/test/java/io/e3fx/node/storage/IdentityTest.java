@@ -24,14 +24,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTest {
-    private static final SortedMap<String, List<MemberUrl>> PAIR =
-            new TreeMap<>(
-                    Map.of(
-                            "a", urls("http://127.0.0.1:2380", "http://[::1]:2380"),
-                            "b", urls("http://b.example:2380")));
+    private static final SortedMap<String, List<MemberUrl>> PAIR = new TreeMap<>(Map.of(
+            "a", urls("http://127.0.0.1:2380", "http://[::1]:2380"),
+            "b", urls("http://b.example:2380")));
     private static final Identity A = founder("a", "token", PAIR, 7);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void whatIsWrittenIsRead() throws Exception {
@@ -94,8 +93,7 @@ class IdentityTest {
     @Test
     void idsFollowFromTheFoundersAndTheToken() {
         assertThat(A.memberId()).isEqualTo(MemberId.founding(PAIR.get("a"), "token"));
-        assertThat(A.founding().members().stream().map(ClusterMember::name))
-                .containsExactlyInAnyOrder("a", "b");
+        assertThat(A.founding().members().stream().map(ClusterMember::name)).containsExactlyInAnyOrder("a", "b");
         assertThat(A.founding().member(A.memberId()).orElseThrow().name()).isEqualTo("a");
     }
 
@@ -128,9 +126,7 @@ class IdentityTest {
     @Test
     void aMemberThatJoinedHasTheIdThatItWasGiven() throws Exception {
         MemberId given = new MemberId(-2);
-        Identity joined =
-                new Identity(
-                        "c", new Founders("token", PAIR), Optional.of(given), new DataId(1), 7);
+        Identity joined = new Identity("c", new Founders("token", PAIR), Optional.of(given), new DataId(1), 7);
         joined.write(file());
         assertThat(Identity.read(file())).contains(joined);
         assertThat(joined.memberId()).isEqualTo(given);
@@ -155,8 +151,7 @@ class IdentityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "nonsense", "http://b.example", "http://127.0.0.1:2380", "ftp://b:1"})
+    @ValueSource(strings = {"", "nonsense", "http://b.example", "http://127.0.0.1:2380", "ftp://b:1"})
     void aFounderWithoutAnUrlOfItsOwnIsSaidInOneLine(String url) throws Exception {
         damage("founder.b=.*", "founder.b=" + url);
         assertDamaged("");
@@ -201,16 +196,8 @@ class IdentityTest {
     }
 
     private static Identity founder(
-            String name,
-            String token,
-            SortedMap<String, List<MemberUrl>> founders,
-            long incarnation) {
-        return new Identity(
-                name,
-                new Founders(token, founders),
-                Optional.empty(),
-                new DataId(0xda7a),
-                incarnation);
+            String name, String token, SortedMap<String, List<MemberUrl>> founders, long incarnation) {
+        return new Identity(name, new Founders(token, founders), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private Path file() {

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SecretFileTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void theSecretIsInTheFile() throws IOException {

@@ -20,23 +20,16 @@ class CertificateCheckTest {
         ServerTls tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
 
         assertThatCode(() -> Handshake.asClient("client", tls)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> Handshake.asClient("stranger", tls))
-                .isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> Handshake.asClient("stranger", tls)).isInstanceOf(SSLException.class);
         assertThatThrownBy(() -> Handshake.asClient("", tls)).isInstanceOf(SSLException.class);
     }
 
     @Test
     void authoritiesOfTheSystemCountWhereNoneIsNamed() throws Exception {
-        var clients =
-                new Clients(
-                        Certificates.REQUIRED,
-                        Optional.empty(),
-                        Optional.empty(),
-                        new AllowedName.Any());
+        var clients = new Clients(Certificates.REQUIRED, Optional.empty(), Optional.empty(), new AllowedName.Any());
         ServerTls tls = ServerTls.open(TestTls.files("ec", clients));
 
-        assertThatThrownBy(() -> Handshake.asClient("client", tls))
-                .isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> Handshake.asClient("client", tls)).isInstanceOf(SSLException.class);
     }
 
     @Test
@@ -49,12 +42,11 @@ class CertificateCheckTest {
 
     @Test
     void revokedCertificateIsRefused() throws Exception {
-        var clients =
-                new Clients(
-                        Certificates.REQUIRED,
-                        Optional.of(TestTls.file("ca.pem")),
-                        Optional.of(TestTls.file("revoked.crl")),
-                        new AllowedName.Any());
+        var clients = new Clients(
+                Certificates.REQUIRED,
+                Optional.of(TestTls.file("ca.pem")),
+                Optional.of(TestTls.file("revoked.crl")),
+                new AllowedName.Any());
         ServerTls tls = ServerTls.open(TestTls.files("ec", clients));
 
         assertThatCode(() -> Handshake.asClient("client", tls)).doesNotThrowAnyException();
@@ -65,12 +57,7 @@ class CertificateCheckTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "client.example",
-                "CLIENT.example",
-                "a.wild.example",
-                "10.0.0.1",
-                "other.example,client.example"
+            strings = {"client.example", "CLIENT.example", "a.wild.example", "10.0.0.1", "other.example,client.example"
             })
     void certificateMustBeMadeOutToTheAllowedName(String name) throws Exception {
         ServerTls tls = withName(name);
@@ -99,13 +86,12 @@ class CertificateCheckTest {
     }
 
     private static ServerTls withName(String name) throws Exception {
-        return ServerTls.open(
-                TestTls.files(
-                        "ec",
-                        new Clients(
-                                Certificates.REQUIRED,
-                                Optional.of(TestTls.file("ca.pem")),
-                                Optional.empty(),
-                                new AllowedName.Hostname(List.of(name.split(",", -1))))));
+        return ServerTls.open(TestTls.files(
+                "ec",
+                new Clients(
+                        Certificates.REQUIRED,
+                        Optional.of(TestTls.file("ca.pem")),
+                        Optional.empty(),
+                        new AllowedName.Hostname(List.of(name.split(",", -1))))));
     }
 }

@@ -15,24 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The reasons are those of etcd 3.4.23. */
 class PemTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
-    @CsvSource({
-        "rsa.key, RSA",
-        "rsa-pkcs1.key, RSA",
-        "ec.key, EC",
-        "ec-sec1.key, EC",
-        "ed25519.key, EdDSA"
-    })
+    @CsvSource({"rsa.key, RSA", "rsa-pkcs1.key, RSA", "ec.key, EC", "ec-sec1.key, EC", "ed25519.key, EdDSA"})
     void keysAreReadInTheirEncodings(String file, String algorithm) throws Exception {
         assertThat(Pem.privateKey(TestTls.file(file)).getAlgorithm()).isEqualTo(algorithm);
     }
 
     @Test
     void sameKeyInAnotherEncodingIsTheSame() throws Exception {
-        assertThat(Pem.privateKey(TestTls.file("rsa-pkcs1.key")))
-                .isEqualTo(Pem.privateKey(TestTls.file("rsa.key")));
+        assertThat(Pem.privateKey(TestTls.file("rsa-pkcs1.key"))).isEqualTo(Pem.privateKey(TestTls.file("rsa.key")));
         var sec1 = (ECPrivateKey) Pem.privateKey(TestTls.file("ec-sec1.key"));
         var pkcs8 = (ECPrivateKey) Pem.privateKey(TestTls.file("ec.key"));
         assertThat(sec1.getS()).isEqualTo(pkcs8.getS());
@@ -112,9 +106,7 @@ class PemTest {
     void brokenKeyIsOneLine(String label) throws Exception {
         Path path = folder.resolve("broken.key");
         for (String base64 : new String[] {"", "AAAA", "MIGkAgEB", "MIMAAAECAw==", "MP////8="}) {
-            Files.writeString(
-                    path,
-                    "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, base64, label));
+            Files.writeString(path, "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, base64, label));
 
             assertThatThrownBy(() -> Pem.privateKey(path))
                     .as(base64)
@@ -127,14 +119,12 @@ class PemTest {
     void fileThatCannotBeReadIsOneLine() throws Exception {
         assertThatThrownBy(() -> Pem.certificates(Path.of("/nosuch/x.pem")))
                 .hasMessage("open /nosuch/x.pem: no such file or directory");
-        assertThatThrownBy(() -> Pem.privateKey(folder))
-                .hasMessage("read " + folder + ": is a directory");
+        assertThatThrownBy(() -> Pem.privateKey(folder)).hasMessage("read " + folder + ": is a directory");
 
         Path big = folder.resolve("big.pem");
         byte[] blanks = new byte[Pem.MAX_BYTES + 1];
         Arrays.fill(blanks, (byte) ' ');
         Files.write(big, blanks);
-        assertThatThrownBy(() -> Pem.privateKey(big))
-                .hasMessage("read " + big + ": more than 1048576 bytes");
+        assertThatThrownBy(() -> Pem.privateKey(big)).hasMessage("read " + big + ": more than 1048576 bytes");
     }
 }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerTlsTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "ec", "ed25519"})
@@ -37,10 +38,7 @@ class ServerTlsTest {
 
     @Test
     void suitesCanBeNamedAndThoseOfTls13AreThereAnyhow() throws Exception {
-        var files =
-                withSuites(
-                        "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-                        "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305");
+        var files = withSuites("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305");
 
         assertThat(ServerTls.open(files).newEngine().getEnabledCipherSuites())
                 .containsExactlyInAnyOrder(
@@ -64,8 +62,7 @@ class ServerTlsTest {
         Path pem = TestTls.file(certificate + ".pem");
         Path wrong = TestTls.file(key + ".key");
 
-        assertThatThrownBy(() ->
-                        ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANYBODY, List.of())))
+        assertThatThrownBy(() -> ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANYBODY, List.of())))
                 .isInstanceOf(IOException.class)
                 .hasMessage("tls: private key does not match public key (%s, %s)", wrong, pem);
     }
@@ -111,17 +108,13 @@ class ServerTlsTest {
     }
 
     private static TlsSettings withSuites(String... suites) {
-        return new TlsSettings(
-                TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites));
+        return new TlsSettings(TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites));
     }
 
     private static TlsSettings required(Path authorities, Path revoked) {
         return TestTls.files(
                 "ec",
                 new Clients(
-                        Certificates.REQUIRED,
-                        Optional.of(authorities),
-                        Optional.of(revoked),
-                        new AllowedName.Any()));
+                        Certificates.REQUIRED, Optional.of(authorities), Optional.of(revoked), new AllowedName.Any()));
     }
 }

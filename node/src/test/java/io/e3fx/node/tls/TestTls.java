@@ -19,11 +19,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class TestTls {
     /** Asks clients for nothing. */
     public static final Clients ANYBODY =
-            new Clients(
-                    Certificates.NOT_ASKED,
-                    Optional.empty(),
-                    Optional.empty(),
-                    new AllowedName.Any());
+            new Clients(Certificates.NOT_ASKED, Optional.empty(), Optional.empty(), new AllowedName.Any());
 
     private TestTls() {}
 
@@ -49,8 +45,7 @@ public final class TestTls {
 
     /** Likewise, whatever else their certificates are good for. */
     public static Clients signed(Certificates certificates) {
-        return new Clients(
-                certificates, Optional.of(file("ca.pem")), Optional.empty(), new AllowedName.Any());
+        return new Clients(certificates, Optional.of(file("ca.pem")), Optional.empty(), new AllowedName.Any());
     }
 
     /** A client that trusts the authority and shows a certificate, or none where the name is empty. */

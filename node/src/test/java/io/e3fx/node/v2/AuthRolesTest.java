@@ -13,15 +13,13 @@ import org.junit.jupiter.api.Test;
 
 /** Case auth-roles, and what the real etcd did beyond it. */
 class AuthRolesTest {
-    private static final String NOT_UPDATED =
-            "auth: Role not updated. Use grant/revoke to update the role.";
+    private static final String NOT_UPDATED = "auth: Role not updated. Use grant/revoke to update the role.";
 
     private final V2AuthRun run = new V2AuthRun();
 
     @Test
     void roleIsMadeWithItsPatternsAsTheyCame() {
-        V2Permissions permissions =
-                new V2Permissions(TextList.of("/b", "/a", "/b"), TextList.ABSENT);
+        V2Permissions permissions = new V2Permissions(TextList.of("/b", "/a", "/b"), TextList.ABSENT);
 
         assertThat(run.apply(new V2AuthChange.CreateRole("r", permissions)))
                 .isEqualTo(new AuthOutcome.RoleCreated(new V2Role("r", permissions)));
@@ -42,25 +40,19 @@ class AuthRolesTest {
         run.with(new V2AuthChange.CreateRole("r", reading("/b", "/a", "/b")));
 
         assertThat(run.apply(grant("r", new V2Permissions(TextList.of("/c"), TextList.of("/w")))))
-                .isEqualTo(
-                        updated(
-                                new V2Permissions(
-                                        TextList.of("/a", "/b", "/c"), TextList.of("/w"))));
+                .isEqualTo(updated(new V2Permissions(TextList.of("/a", "/b", "/c"), TextList.of("/w"))));
         assertThat(run.indexesTaken()).isEqualTo(1);
     }
 
     @Test
     void patternThatIsThereCannotBeGranted() {
-        run.with(
-                new V2AuthChange.CreateRole(
-                        "r", new V2Permissions(TextList.of("/x"), TextList.of("/y"))));
+        run.with(new V2AuthChange.CreateRole("r", new V2Permissions(TextList.of("/x"), TextList.of("/y"))));
 
         assertThat(run.apply(grant("r", reading("/n", "/x"))))
                 .isEqualTo(conflict("auth: Granting duplicate read permission /x"));
         assertThat(run.apply(grant("r", new V2Permissions(TextList.ABSENT, TextList.of("/y")))))
                 .isEqualTo(conflict("auth: Granting duplicate write permission /y"));
-        assertThat(run.auth().role("r").orElseThrow().permissions().read())
-                .isEqualTo(TextList.of("/x"));
+        assertThat(run.auth().role("r").orElseThrow().permissions().read()).isEqualTo(TextList.of("/x"));
     }
 
     @Test
@@ -77,21 +69,15 @@ class AuthRolesTest {
     void whatIsGrantedAndRevokedAtOnceIsRevoked() {
         run.with(new V2AuthChange.CreateRole("r", V2Permissions.ABSENT));
 
-        assertThat(
-                        run.apply(
-                                new V2AuthChange.UpdateRole(
-                                        "r",
-                                        Optional.of(reading("/a", "/b")),
-                                        Optional.of(reading("/a")))))
+        assertThat(run.apply(
+                        new V2AuthChange.UpdateRole("r", Optional.of(reading("/a", "/b")), Optional.of(reading("/a")))))
                 .isEqualTo(updated(new V2Permissions(TextList.of("/b"), TextList.of())));
     }
 
     @Test
     void unknownRoleIsNamedInTwoWays() {
-        assertThat(run.apply(grant("r", V2Permissions.ALL)))
-                .isEqualTo(missing("auth: Role r does not exist."));
-        assertThat(run.apply(new V2AuthChange.DeleteRole("r")))
-                .isEqualTo(missing("auth: Role r doesn't exist."));
+        assertThat(run.apply(grant("r", V2Permissions.ALL))).isEqualTo(missing("auth: Role r does not exist."));
+        assertThat(run.apply(new V2AuthChange.DeleteRole("r"))).isEqualTo(missing("auth: Role r doesn't exist."));
     }
 
     @Test

@@ -40,12 +40,10 @@ class AuthSwitchTest {
     void switchingTwiceIsRefused() {
         run.withUser("root").with(new V2AuthChange.Enable());
 
-        assertThat(run.apply(new V2AuthChange.Enable()))
-                .isEqualTo(conflict("auth: already enabled"));
+        assertThat(run.apply(new V2AuthChange.Enable())).isEqualTo(conflict("auth: already enabled"));
         run.with(new V2AuthChange.Disable());
         assertThat(run.indexesTaken()).isEqualTo(1);
-        assertThat(run.apply(new V2AuthChange.Disable()))
-                .isEqualTo(conflict("auth: already disabled"));
+        assertThat(run.apply(new V2AuthChange.Disable())).isEqualTo(conflict("auth: already disabled"));
         assertThat(run.indexesTaken()).isZero();
     }
 

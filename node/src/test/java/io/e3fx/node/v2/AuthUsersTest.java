@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Case auth-users, and what the real etcd did beyond it. */
 class AuthUsersTest {
-    private static final String NOT_UPDATED =
-            "auth: User not updated. Use grant/revoke/password to update the user.";
+    private static final String NOT_UPDATED = "auth: User not updated. Use grant/revoke/password to update the user.";
 
     private final V2AuthRun run = new V2AuthRun();
 
@@ -26,8 +25,7 @@ class AuthUsersTest {
     void userIsMadeWithItsRolesAsTheyCame() {
         TextList roles = TextList.of("z", "a", "z");
 
-        assertThat(run.apply(put("b", roles)))
-                .isEqualTo(new AuthOutcome.UserCreated(new V2User("b", OLD, roles)));
+        assertThat(run.apply(put("b", roles))).isEqualTo(new AuthOutcome.UserCreated(new V2User("b", OLD, roles)));
         assertThat(run.indexesTaken()).isEqualTo(1);
     }
 
@@ -35,8 +33,7 @@ class AuthUsersTest {
     void updateSortsRolesAndDropsRepeatedOnes() {
         run.withUser("b", "z", "a", "z");
 
-        assertThat(run.apply(update("b", List.of("m"), List.of())))
-                .isEqualTo(updated("b", OLD, "a", "m", "z"));
+        assertThat(run.apply(update("b", List.of("m"), List.of()))).isEqualTo(updated("b", OLD, "a", "m", "z"));
         assertThat(run.indexesTaken()).isEqualTo(1);
     }
 
@@ -52,8 +49,7 @@ class AuthUsersTest {
     void putOfAKnownUserWithRolesIsRefused() {
         run.withUser("a", "r");
 
-        assertThat(run.apply(put("a", TextList.of("r"))))
-                .isEqualTo(conflict("auth: User a already exists."));
+        assertThat(run.apply(put("a", TextList.of("r")))).isEqualTo(conflict("auth: User a already exists."));
         assertThat(run.indexesTaken()).isZero();
     }
 
@@ -102,10 +98,8 @@ class AuthUsersTest {
 
     @Test
     void unknownUserCannotBeUpdatedOrRemoved() {
-        assertThat(run.apply(update("a", List.of("r"), List.of())))
-                .isEqualTo(missing("auth: User a does not exist."));
-        assertThat(run.apply(new V2AuthChange.DeleteUser("a")))
-                .isEqualTo(missing("auth: User a does not exist"));
+        assertThat(run.apply(update("a", List.of("r"), List.of()))).isEqualTo(missing("auth: User a does not exist."));
+        assertThat(run.apply(new V2AuthChange.DeleteUser("a"))).isEqualTo(missing("auth: User a does not exist"));
         assertThat(run.indexesTaken()).isZero();
     }
 
@@ -120,14 +114,12 @@ class AuthUsersTest {
     @Test
     void rootAlwaysHasItsRole() {
         assertThat(run.apply(put("root", TextList.ABSENT)))
-                .isEqualTo(
-                        new AuthOutcome.UserCreated(new V2User("root", OLD, TextList.of("root"))));
+                .isEqualTo(new AuthOutcome.UserCreated(new V2User("root", OLD, TextList.of("root"))));
 
         assertThat(run.apply(update("root", List.of("q"), List.of("root"))))
                 .as("the answer shows what was stored")
                 .isEqualTo(updated("root", OLD, "q"));
-        assertThat(run.auth().user("root").orElseThrow().roles())
-                .isEqualTo(TextList.of("q", "root"));
+        assertThat(run.auth().user("root").orElseThrow().roles()).isEqualTo(TextList.of("q", "root"));
         assertThat(run.apply(update("root", List.of("root"), List.of())))
                 .isEqualTo(conflict("auth: Granting duplicate role root for user root"));
     }
@@ -158,8 +150,7 @@ class AuthUsersTest {
         run.withUser("ab", "r");
         assertThat(run.auth().bytes()).isEqualTo(224 + 48 + 2 * 2 + 48 + 2);
 
-        run.with(update("ab", List.of(), List.of("r")))
-                .with(new V2AuthChange.CreateRole("r", V2Permissions.ALL));
+        run.with(update("ab", List.of(), List.of("r"))).with(new V2AuthChange.CreateRole("r", V2Permissions.ALL));
         assertThat(run.auth().bytes()).isEqualTo(224 + 48 + 2 * 2 + 144 + 48 + 2 + 2 * (48 + 4));
 
         run.with(new V2AuthChange.DeleteRole("r")).with(new V2AuthChange.DeleteUser("ab"));
@@ -168,17 +159,17 @@ class AuthUsersTest {
 
     @Test
     void nameThatCannotBePartOfAPathIsNone() {
-        assertThatThrownBy(() -> new V2User("", OLD, TextList.ABSENT))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new V2User("a/b", OLD, TextList.ABSENT))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new V2User("", OLD, TextList.ABSENT)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new V2User("a/b", OLD, TextList.ABSENT)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void hashIsNeverShown() {
         run.withUser("a");
 
-        assertThat(run.auth().toString() + put("a", TextList.ABSENT) + run.auth().user("a"))
+        assertThat(run.auth().toString()
+                        + put("a", TextList.ABSENT)
+                        + run.auth().user("a"))
                 .doesNotContain(OLD.text())
                 .contains("PasswordHash[]");
         assertThatThrownBy(() -> new V2PasswordHash("secret"))

@@ -43,19 +43,18 @@ class BytesTest {
 
     @Test
     void orderIsThatOfUnsignedBytes() {
-        List<Bytes> ordered =
-                List.of(
-                        Bytes.EMPTY,
-                        Bytes.of("\u0000"),
-                        Bytes.of("B"),
-                        Bytes.of("_"),
-                        Bytes.of("a"),
-                        Bytes.of("a\u0000"),
-                        Bytes.of("aa"),
-                        Bytes.of("\u00e9"),
-                        Bytes.of("\uffee"),
-                        Bytes.of("\ud83d\ude00"),
-                        Bytes.copyOf(new byte[] {(byte) 0xff}, 0, 1));
+        List<Bytes> ordered = List.of(
+                Bytes.EMPTY,
+                Bytes.of("\u0000"),
+                Bytes.of("B"),
+                Bytes.of("_"),
+                Bytes.of("a"),
+                Bytes.of("a\u0000"),
+                Bytes.of("aa"),
+                Bytes.of("\u00e9"),
+                Bytes.of("\uffee"),
+                Bytes.of("\ud83d\ude00"),
+                Bytes.copyOf(new byte[] {(byte) 0xff}, 0, 1));
 
         assertThat(ordered.reversed().stream().sorted()).containsExactlyElementsOf(ordered);
     }

@@ -19,8 +19,7 @@ class ExpiryTest {
 
     @Test
     void expirationIsTheArrivalAndTheTimeToLive() {
-        assertThat(Expiry.after(10, NOW))
-                .isEqualTo(new Expiry(Instant.parse("2030-01-01T00:00:10.250Z")));
+        assertThat(Expiry.after(10, NOW)).isEqualTo(new Expiry(Instant.parse("2030-01-01T00:00:10.250Z")));
         assertThat(Expiry.after(0, NOW)).isEqualTo(new Expiry(NOW));
     }
 
@@ -36,10 +35,8 @@ class ExpiryTest {
         Instant wholeSecond = Instant.ofEpochSecond(NOW.getEpochSecond());
         long longest = LAST_SECOND - wholeSecond.getEpochSecond();
 
-        assertThat(Expiry.after(longest - 1, wholeSecond).at())
-                .isEqualTo(Instant.ofEpochSecond(LAST_SECOND - 1));
-        assertThat(Expiry.after(longest, wholeSecond).at())
-                .isEqualTo(Instant.ofEpochSecond(LAST_SECOND));
+        assertThat(Expiry.after(longest - 1, wholeSecond).at()).isEqualTo(Instant.ofEpochSecond(LAST_SECOND - 1));
+        assertThat(Expiry.after(longest, wholeSecond).at()).isEqualTo(Instant.ofEpochSecond(LAST_SECOND));
         assertThat(Expiry.after(longest + 1, wholeSecond)).isEqualTo(Expiry.NEVER);
     }
 
@@ -53,16 +50,7 @@ class ExpiryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 10",
-        "1, 10",
-        "999, 10",
-        "1000, 9",
-        "9000, 1",
-        "9999, 1",
-        "10000, 0",
-        "11000, 0"
-    })
+    @CsvSource({"0, 10", "1, 10", "999, 10", "1000, 9", "9000, 1", "9999, 1", "10000, 0", "11000, 0"})
     void restIsRoundedUp(long afterMillis, long restSeconds) {
         Expiry expiry = Expiry.after(10, NOW);
 
@@ -85,15 +73,14 @@ class ExpiryTest {
     @Test
     void dueIsOrderedByTimeThenByNamesFromTheTop() {
         Instant later = NOW.plusNanos(1);
-        List<ExpiringKey> ordered =
-                List.of(
-                        new ExpiringKey(NOW, KeyPath.of("/a")),
-                        new ExpiringKey(NOW, KeyPath.of("/a/b")),
-                        new ExpiringKey(NOW, KeyPath.of("/a/c/a")),
-                        new ExpiringKey(NOW, KeyPath.of("/a-")),
-                        new ExpiringKey(NOW, KeyPath.of("/ab")),
-                        new ExpiringKey(NOW, KeyPath.of("/\u00e9")),
-                        new ExpiringKey(later, KeyPath.of("/a")));
+        List<ExpiringKey> ordered = List.of(
+                new ExpiringKey(NOW, KeyPath.of("/a")),
+                new ExpiringKey(NOW, KeyPath.of("/a/b")),
+                new ExpiringKey(NOW, KeyPath.of("/a/c/a")),
+                new ExpiringKey(NOW, KeyPath.of("/a-")),
+                new ExpiringKey(NOW, KeyPath.of("/ab")),
+                new ExpiringKey(NOW, KeyPath.of("/\u00e9")),
+                new ExpiringKey(later, KeyPath.of("/a")));
 
         assertThat(new TreeSet<>(ordered.reversed())).containsExactlyElementsOf(ordered);
         assertThat(ordered.getFirst()).isEqualByComparingTo(new ExpiringKey(NOW, KeyPath.of("/a")));

@@ -43,16 +43,14 @@ class KeyPathTest {
         List<Bytes> names = List.of(Bytes.of("a"), Bytes.EMPTY);
 
         assertThatThrownBy(() -> new KeyPath(names)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> key("/a").child(Bytes.EMPTY))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> key("/a").child(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void nameWithSlashIsRefused() {
         Bytes name = Bytes.of("a/b");
 
-        assertThatThrownBy(() -> KeyPath.ROOT.child(name))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> KeyPath.ROOT.child(name)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

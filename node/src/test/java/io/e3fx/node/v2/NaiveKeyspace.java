@@ -65,7 +65,9 @@ final class NaiveKeyspace {
 
     /** How many keys have a value. */
     long files() {
-        return entries.values().stream().filter(entry -> entry.value.isPresent()).count();
+        return entries.values().stream()
+                .filter(entry -> entry.value.isPresent())
+                .count();
     }
 
     /** What the keys take in memory, with the constants of KeyFootprint. */
@@ -114,8 +116,7 @@ final class NaiveKeyspace {
         }
         Optional<StoreError> problem = problem(path);
         if (problem.isPresent()
-                && (visibility(content) == Visibility.REFRESH
-                        || problem.get().code() != V2ErrorCode.KEY_NOT_FOUND)) {
+                && (visibility(content) == Visibility.REFRESH || problem.get().code() != V2ErrorCode.KEY_NOT_FOUND)) {
             return problem.get();
         }
         if (problem.isEmpty() && entry(path).isDirectory()) {
@@ -163,31 +164,16 @@ final class NaiveKeyspace {
         index++;
         entry.expiry = expiry;
         NodeImage kept = entry.image(path, now);
-        NodeImage told =
-                new NodeImage(
-                        path,
-                        true,
-                        Optional.empty(),
-                        expiry,
-                        kept.ttlSeconds(),
-                        index,
-                        entry.created);
+        NodeImage told = new NodeImage(path, true, Optional.empty(), expiry, kept.ttlSeconds(), index, entry.created);
         return new V2Event(Action.UPDATE, visibility(content), told, Optional.of(before));
     }
 
-    Object compareAndSwap(
-            KeyPath path,
-            V2Condition condition,
-            Content.OfFile content,
-            Expiry expiry,
-            Instant now) {
+    Object compareAndSwap(KeyPath path, V2Condition condition, Content.OfFile content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
             return error(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
         Optional<StoreError> problem = problem(path, condition);
-        return problem.isPresent()
-                ? problem.get()
-                : change(Action.COMPARE_AND_SWAP, path, content, expiry, now);
+        return problem.isPresent() ? problem.get() : change(Action.COMPARE_AND_SWAP, path, content, expiry, now);
     }
 
     Object compareAndDelete(KeyPath path, V2Condition condition, Instant now) {
@@ -226,16 +212,12 @@ final class NaiveKeyspace {
 
     private V2Event put(Action action, KeyPath path, Content content, Expiry expiry, Instant now) {
         Optional<NodeImage> before =
-                entries.containsKey(path)
-                        ? Optional.of(entry(path).image(path, now))
-                        : Optional.empty();
-        Optional<Bytes> value =
-                switch (content) {
-                    case Content.Folder(), Content.FolderInPlace() -> Optional.empty();
-                    case Content.Value(Bytes bytes) -> Optional.of(bytes);
-                    case Content.Same() ->
-                            Optional.of(before.flatMap(NodeImage::value).orElse(Bytes.EMPTY));
-                };
+                entries.containsKey(path) ? Optional.of(entry(path).image(path, now)) : Optional.empty();
+        Optional<Bytes> value = switch (content) {
+            case Content.Folder(), Content.FolderInPlace() -> Optional.empty();
+            case Content.Value(Bytes bytes) -> Optional.of(bytes);
+            case Content.Same() -> Optional.of(before.flatMap(NodeImage::value).orElse(Bytes.EMPTY));
+        };
         index++;
         for (KeyPath up = path.parent(); !up.isRoot(); up = up.parent()) {
             entries.putIfAbsent(up, new Entry(Optional.empty(), index, Expiry.NEVER));
@@ -246,8 +228,7 @@ final class NaiveKeyspace {
         return new V2Event(action, visibility, entry.image(path, now), before);
     }
 
-    private V2Event change(
-            Action action, KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
+    private V2Event change(Action action, KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
         Entry entry = entry(path);
         NodeImage before = entry.image(path, now);
         index++;
@@ -256,8 +237,7 @@ final class NaiveKeyspace {
         }
         entry.modified = index;
         entry.expiry = expiry;
-        return new V2Event(
-                action, visibility(content), entry.image(path, now), Optional.of(before));
+        return new V2Event(action, visibility(content), entry.image(path, now), Optional.of(before));
     }
 
     private V2Event remove(Action action, KeyPath path, Instant now) {
@@ -265,14 +245,7 @@ final class NaiveKeyspace {
         index++;
         entries.keySet().removeIf(other -> other.equals(path) || isBelow(other, path));
         NodeImage after =
-                new NodeImage(
-                        path,
-                        entry.isDirectory(),
-                        Optional.empty(),
-                        Expiry.NEVER,
-                        0,
-                        index,
-                        entry.created);
+                new NodeImage(path, entry.isDirectory(), Optional.empty(), Expiry.NEVER, 0, index, entry.created);
         return new V2Event(action, Visibility.TOLD, after, Optional.of(entry.image(path, now)));
     }
 

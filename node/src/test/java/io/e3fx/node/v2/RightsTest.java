@@ -64,7 +64,8 @@ class RightsTest {
         V2Permissions permissions = new V2Permissions(TextList.of("/a"), TextList.ABSENT);
         Auth auth = Auth.of(Auth.Phase.ENABLED).with(new V2Role("guest", permissions));
 
-        assertThat(auth.allowsGuest(new AccessRequest("/a", Kind.READ, Depth.RECURSIVE))).isTrue();
+        assertThat(auth.allowsGuest(new AccessRequest("/a", Kind.READ, Depth.RECURSIVE)))
+                .isTrue();
         assertThat(auth.allowsGuest(writing("/a"))).isFalse();
     }
 
@@ -75,11 +76,10 @@ class RightsTest {
 
     @Test
     void userMayWhatOneOfItsRolesMay() {
-        Auth auth =
-                Auth.of(Auth.Phase.ENABLED)
-                        .with(role("r", "/r"))
-                        .with(role("s", "/s"))
-                        .with(V2Role.GUEST);
+        Auth auth = Auth.of(Auth.Phase.ENABLED)
+                .with(role("r", "/r"))
+                .with(role("s", "/s"))
+                .with(V2Role.GUEST);
         V2User user = user("r", "gone", "s");
 
         assertThat(auth.allows(user, reading("/r"))).isTrue();

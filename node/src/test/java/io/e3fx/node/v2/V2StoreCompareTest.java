@@ -41,22 +41,19 @@ class V2StoreCompareTest {
 
     @Test
     void swapWhereTheIndexFits() {
-        assertThat(keys.does(store -> swap(store, "/a", hasIndex(2))).node())
-                .isEqualTo(file("/a", "new", 3, 2));
+        assertThat(keys.does(store -> swap(store, "/a", hasIndex(2))).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
     void swapWhereBothFit() {
         V2Condition both = new V2Condition(Optional.of(Bytes.of("1")), 2);
 
-        assertThat(keys.does(store -> swap(store, "/a", both)).node())
-                .isEqualTo(file("/a", "new", 3, 2));
+        assertThat(keys.does(store -> swap(store, "/a", both)).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
     void indexZeroIsNoComparison() {
-        assertThat(keys.does(store -> swap(store, "/a", hasIndex(0))).node())
-                .isEqualTo(file("/a", "new", 3, 2));
+        assertThat(keys.does(store -> swap(store, "/a", hasIndex(0))).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
@@ -69,18 +66,12 @@ class V2StoreCompareTest {
 
     @Test
     void swapGivesAndTakesTimeToLive() {
-        V2Event given =
-                keys.does(store ->
-                        store.compareAndSwap(key("/a"), hasIndex(2), value("1"), in(20), NOW));
+        V2Event given = keys.does(store -> store.compareAndSwap(key("/a"), hasIndex(2), value("1"), in(20), NOW));
         V2Event taken = keys.does(store -> swap(store, "/a", hasIndex(3)));
 
         assertThat(given.node()).isEqualTo(expiring(file("/a", "1", 3, 2), 20));
         assertThat(taken)
-                .isEqualTo(
-                        event(
-                                COMPARE_AND_SWAP,
-                                file("/a", "new", 4, 2),
-                                expiring(file("/a", "1", 3, 2), 20)));
+                .isEqualTo(event(COMPARE_AND_SWAP, file("/a", "new", 4, 2), expiring(file("/a", "1", 3, 2), 20)));
         assertThat(keys.store().due()).isEmpty();
     }
 
@@ -88,8 +79,7 @@ class V2StoreCompareTest {
     void onlyWhatIsWrongIsNamed() {
         assertThat(failureOf(hasValue("x"))).isEqualTo("[x != 1]");
         assertThat(failureOf(hasIndex(9))).isEqualTo("[9 != 2]");
-        assertThat(failureOf(new V2Condition(Optional.of(Bytes.of("x")), 9)))
-                .isEqualTo("[x != 1] [9 != 2]");
+        assertThat(failureOf(new V2Condition(Optional.of(Bytes.of("x")), 9))).isEqualTo("[x != 1] [9 != 2]");
         assertThat(failureOf(new V2Condition(Optional.of(Bytes.of("1")), 9))).isEqualTo("[9 != 2]");
         assertThat(failureOf(new V2Condition(Optional.of(Bytes.of("x")), 2))).isEqualTo("[x != 1]");
         assertThat(failureOf(hasValue("1 != 1] ["))).isEqualTo("[1 != 1] [ != 1]");
@@ -111,22 +101,17 @@ class V2StoreCompareTest {
         keys.does(store -> store.set(key("/a"), new Content.Value(actual), NEVER, NOW));
         Bytes given = bytes(0xf0, 0x9f, 0x98);
 
-        StoreError error =
-                keys.refuses(store -> swap(store, "/a", new V2Condition(Optional.of(given), 0)));
+        StoreError error = keys.refuses(store -> swap(store, "/a", new V2Condition(Optional.of(given), 0)));
 
         assertThat(error)
-                .isEqualTo(
-                        new StoreError(
-                                COMPARE_FAILED,
-                                bytes('[', 0xf0, 0x9f, 0x98, ' ', '!', '=', ' ', 0xe2, 0x82, ']'),
-                                3));
+                .isEqualTo(new StoreError(
+                        COMPARE_FAILED, bytes('[', 0xf0, 0x9f, 0x98, ' ', '!', '=', ' ', 0xe2, 0x82, ']'), 3));
     }
 
     @Test
     void deleteWhereTheConditionHolds() {
         assertThat(keys.does(store -> store.compareAndDelete(key("/a"), hasValue("1"), NOW)))
-                .isEqualTo(
-                        event(COMPARE_AND_DELETE, removedFile("/a", 3, 2), file("/a", "1", 2, 2)));
+                .isEqualTo(event(COMPARE_AND_DELETE, removedFile("/a", 3, 2), file("/a", "1", 2, 2)));
         assertThat(keys.keys()).containsExactly("/other");
     }
 

@@ -68,8 +68,7 @@ class V2StoreDirectoryTest {
 
         V2Event event = keys.makeDirectory("/a");
 
-        assertThat(event)
-                .isEqualTo(event(SET, directory("/a", 2, 2), expiring(file("/a", "1", 1, 1), 50)));
+        assertThat(event).isEqualTo(event(SET, directory("/a", 2, 2), expiring(file("/a", "1", 1, 1), 50)));
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 2, 2));
         assertThat(keys.store().due()).isEmpty();
     }
@@ -79,9 +78,7 @@ class V2StoreDirectoryTest {
         keys.set("/a/b", "1");
         V2Event event = keys.does(store -> store.update(key("/a"), value(""), in(50), NOW));
 
-        assertThat(event)
-                .isEqualTo(
-                        event(UPDATE, expiring(directory("/a", 2, 1), 50), directory("/a", 1, 1)));
+        assertThat(event).isEqualTo(event(UPDATE, expiring(directory("/a", 2, 1), 50), directory("/a", 1, 1)));
         assertThat(keys.image("/a")).isEqualTo(expiring(directory("/a", 1, 1), 50));
         assertThat(keys.keys()).containsExactly("/a", "/a/b");
     }

@@ -25,8 +25,7 @@ class V2StoreExpiryTest {
 
     @Test
     void timeToLiveIsShownFromTheStart() {
-        assertThat(keys.set("/a", "1", in(100)))
-                .isEqualTo(event(SET, expiring(file("/a", "1", 1, 1), 100)));
+        assertThat(keys.set("/a", "1", in(100))).isEqualTo(event(SET, expiring(file("/a", "1", 1, 1), 100)));
         assertThat(keys.store().nextExpiration()).contains(NOW.plusSeconds(100));
     }
 
@@ -50,18 +49,13 @@ class V2StoreExpiryTest {
 
         assertThat(keys.expire(NOW.plusSeconds(10).minusNanos(1))).isEmpty();
         assertThat(keys.expire(NOW.plusSeconds(10)))
-                .containsExactly(
-                        event(
-                                EXPIRE,
-                                removedFile("/a", 2, 1),
-                                withoutTtl(file("/a", "1", 1, 1), 10)));
+                .containsExactly(event(EXPIRE, removedFile("/a", 2, 1), withoutTtl(file("/a", "1", 1, 1), 10)));
         assertThat(keys.keys()).isEmpty();
     }
 
     @Test
     void timeToLiveOfZeroIsStoredWithoutTtlFieldAndGoneAtTheNextTick() {
-        assertThat(keys.set("/a", "1", in(0)))
-                .isEqualTo(event(SET, withoutTtl(file("/a", "1", 1, 1), 0)));
+        assertThat(keys.set("/a", "1", in(0))).isEqualTo(event(SET, withoutTtl(file("/a", "1", 1, 1), 0)));
         assertThat(keys.keys()).containsExactly("/a");
         assertThat(keys.expire(NOW)).hasSize(1);
         assertThat(keys.keys()).isEmpty();
@@ -69,8 +63,7 @@ class V2StoreExpiryTest {
 
     @Test
     void hugeTimeToLiveIsNone() {
-        assertThat(keys.set("/a", "1", in(100_000_000_000L)))
-                .isEqualTo(event(SET, file("/a", "1", 1, 1)));
+        assertThat(keys.set("/a", "1", in(100_000_000_000L))).isEqualTo(event(SET, file("/a", "1", 1, 1)));
     }
 
     @Test
@@ -84,8 +77,7 @@ class V2StoreExpiryTest {
 
         assertThat(events)
                 .extracting(V2Event::node)
-                .containsExactly(
-                        removedFile("/c", 5, 1), removedFile("/b", 6, 3), removedFile("/a", 7, 2));
+                .containsExactly(removedFile("/c", 5, 1), removedFile("/b", 6, 3), removedFile("/a", 7, 2));
         assertThat(keys.keys()).containsExactly("/later");
         assertThat(keys.store().nextExpiration()).contains(NOW.plusSeconds(4));
     }
@@ -109,8 +101,7 @@ class V2StoreExpiryTest {
         keys.set("/d/_e", "3", in(5));
 
         assertThat(keys.expire(NOW.plusSeconds(8)))
-                .containsExactly(
-                        event(EXPIRE, directory("/d", 5, 1), withoutTtl(directory("/d", 1, 1), 5)));
+                .containsExactly(event(EXPIRE, directory("/d", 5, 1), withoutTtl(directory("/d", 1, 1), 5)));
         assertThat(keys.keys()).isEmpty();
         assertThat(keys.store().nextExpiration()).isEmpty();
     }
@@ -141,15 +132,9 @@ class V2StoreExpiryTest {
     void setWithoutTtlMakesKeyPermanentAndPrevNodeShowsTheRest() {
         keys.set("/a", "1", in(100));
 
-        V2Event event =
-                keys.does(store -> store.set(key("/a"), value("2"), NEVER, NOW.plusMillis(40_500)));
+        V2Event event = keys.does(store -> store.set(key("/a"), value("2"), NEVER, NOW.plusMillis(40_500)));
 
-        assertThat(event)
-                .isEqualTo(
-                        event(
-                                SET,
-                                file("/a", "2", 2, 2),
-                                withTtl(file("/a", "1", 1, 1), in(100), 60)));
+        assertThat(event).isEqualTo(event(SET, file("/a", "2", 2, 2), withTtl(file("/a", "1", 1, 1), in(100), 60)));
         assertThat(keys.expire(Instant.MAX)).isEmpty();
     }
 

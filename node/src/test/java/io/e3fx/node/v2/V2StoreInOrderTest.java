@@ -26,10 +26,8 @@ class V2StoreInOrderTest {
     void nameIsTheNextIndexInTwentyDigits() {
         keys.set("/a", "0");
 
-        assertThat(post("/q", value("1")))
-                .isEqualTo(event(CREATE, file("/q/00000000000000000002", "1", 2, 2)));
-        assertThat(post("/q", value("2")))
-                .isEqualTo(event(CREATE, file("/q/00000000000000000003", "2", 3, 3)));
+        assertThat(post("/q", value("1"))).isEqualTo(event(CREATE, file("/q/00000000000000000002", "1", 2, 2)));
+        assertThat(post("/q", value("2"))).isEqualTo(event(CREATE, file("/q/00000000000000000003", "2", 3, 3)));
         assertThat(keys.image("/q")).isEqualTo(directory("/q", 2, 2));
     }
 
@@ -46,19 +44,14 @@ class V2StoreInOrderTest {
 
     @Test
     void rootTakesThemToo() {
-        assertThat(post("/", value("1")))
-                .isEqualTo(event(CREATE, file("/00000000000000000001", "1", 1, 1)));
+        assertThat(post("/", value("1"))).isEqualTo(event(CREATE, file("/00000000000000000001", "1", 1, 1)));
     }
 
     @Test
     void directoriesAndTimesToLiveAreFine() {
-        V2Event event =
-                keys.does(store ->
-                        store.createInOrder(key("/_q/r"), new Content.Folder(), in(9), NOW));
+        V2Event event = keys.does(store -> store.createInOrder(key("/_q/r"), new Content.Folder(), in(9), NOW));
 
-        assertThat(event)
-                .isEqualTo(
-                        event(CREATE, expiring(directory("/_q/r/00000000000000000001", 1, 1), 9)));
+        assertThat(event).isEqualTo(event(CREATE, expiring(directory("/_q/r/00000000000000000001", 1, 1), 9)));
         assertThat(keys.keys()).containsExactly("/_q", "/_q/r", "/_q/r/00000000000000000001");
     }
 
@@ -78,15 +71,12 @@ class V2StoreInOrderTest {
         StoreError taken = error(KEY_ALREADY_EXISTS, "/q/00000000000000000002", 1);
 
         for (int i = 0; i < 3; i++) {
-            assertThat(
-                            keys.refuses(store ->
-                                    store.createInOrder(key("/q"), value("1"), NEVER, NOW)))
+            assertThat(keys.refuses(store -> store.createInOrder(key("/q"), value("1"), NEVER, NOW)))
                     .isEqualTo(taken);
         }
         keys.set("/other", "1");
 
-        assertThat(post("/q", value("1")))
-                .isEqualTo(event(CREATE, file("/q/00000000000000000003", "1", 3, 3)));
+        assertThat(post("/q", value("1"))).isEqualTo(event(CREATE, file("/q/00000000000000000003", "1", 3, 3)));
     }
 
     private V2Event post(String directory, Content content) {

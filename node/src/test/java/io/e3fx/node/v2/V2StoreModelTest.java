@@ -65,12 +65,13 @@ class V2StoreModelTest {
     private void write(String what) {
         Pair pair = randomWrite();
         KeyChange change = pair.real().get();
-        Object outcome =
-                switch (change) {
-                    case KeyChange.Done done -> done.applied().event();
-                    case KeyChange.Refused(StoreError error) -> error;
-                };
-        assertThat(outcome).as("%s, %s", what, pair.name()).isEqualTo(pair.naive().get());
+        Object outcome = switch (change) {
+            case KeyChange.Done done -> done.applied().event();
+            case KeyChange.Refused(StoreError error) -> error;
+        };
+        assertThat(outcome)
+                .as("%s, %s", what, pair.name())
+                .isEqualTo(pair.naive().get());
         if (change instanceof KeyChange.Done done) {
             store = done.next();
         }
@@ -88,40 +89,40 @@ class V2StoreModelTest {
         Deletion deletion = randomDeletion();
         return switch (random.nextInt(10)) {
             case 0, 1, 2 ->
-                    new Pair(
-                            "set " + key,
-                            () -> store.set(key, content, expiry, now),
-                            () -> naive.set(key, content, expiry, now));
+                new Pair(
+                        "set " + key,
+                        () -> store.set(key, content, expiry, now),
+                        () -> naive.set(key, content, expiry, now));
             case 3 ->
-                    new Pair(
-                            "create " + key,
-                            () -> store.create(key, content, expiry, now),
-                            () -> naive.create(key, content, expiry, now));
+                new Pair(
+                        "create " + key,
+                        () -> store.create(key, content, expiry, now),
+                        () -> naive.create(key, content, expiry, now));
             case 4 ->
-                    new Pair(
-                            "create in order " + key,
-                            () -> store.createInOrder(key, content, expiry, now),
-                            () -> naive.createInOrder(key, content, expiry, now));
+                new Pair(
+                        "create in order " + key,
+                        () -> store.createInOrder(key, content, expiry, now),
+                        () -> naive.createInOrder(key, content, expiry, now));
             case 5, 6 ->
-                    new Pair(
-                            "update " + key,
-                            () -> store.update(key, file, expiry, now),
-                            () -> naive.update(key, file, expiry, now));
+                new Pair(
+                        "update " + key,
+                        () -> store.update(key, file, expiry, now),
+                        () -> naive.update(key, file, expiry, now));
             case 7 ->
-                    new Pair(
-                            "swap " + key,
-                            () -> store.compareAndSwap(key, condition, file, expiry, now),
-                            () -> naive.compareAndSwap(key, condition, file, expiry, now));
+                new Pair(
+                        "swap " + key,
+                        () -> store.compareAndSwap(key, condition, file, expiry, now),
+                        () -> naive.compareAndSwap(key, condition, file, expiry, now));
             case 8 ->
-                    new Pair(
-                            "delete " + key,
-                            () -> store.delete(key, deletion, now),
-                            () -> naive.delete(key, deletion, now));
+                new Pair(
+                        "delete " + key,
+                        () -> store.delete(key, deletion, now),
+                        () -> naive.delete(key, deletion, now));
             default ->
-                    new Pair(
-                            "compare and delete " + key,
-                            () -> store.compareAndDelete(key, condition, now),
-                            () -> naive.compareAndDelete(key, condition, now));
+                new Pair(
+                        "compare and delete " + key,
+                        () -> store.compareAndDelete(key, condition, now),
+                        () -> naive.compareAndDelete(key, condition, now));
         };
     }
 
@@ -158,8 +159,7 @@ class V2StoreModelTest {
 
     /** Often what is really there, so that some conditions hold. */
     private V2Condition randomCondition(KeyPath key) {
-        Optional<Bytes> value =
-                random.nextBoolean() ? Optional.of(Bytes.of(oneOf(VALUES))) : Optional.empty();
+        Optional<Bytes> value = random.nextBoolean() ? Optional.of(Bytes.of(oneOf(VALUES))) : Optional.empty();
         long index = random.nextInt(3) == 0 ? random.nextInt((int) store.etcdIndex() + 2) : 0;
         if (random.nextBoolean() && store.get(key) instanceof Lookup.Found(TreeNode node)) {
             index = node.modifiedIndex();

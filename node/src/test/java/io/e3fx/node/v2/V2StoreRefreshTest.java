@@ -36,11 +36,7 @@ class V2StoreRefreshTest {
         V2Event event = keys.does(store -> store.set(key("/a"), same(), in(60), NOW));
 
         assertThat(event)
-                .isEqualTo(
-                        refresh(
-                                SET,
-                                expiring(file("/a", "1", 2, 2), 60),
-                                expiring(file("/a", "1", 1, 1), 5)));
+                .isEqualTo(refresh(SET, expiring(file("/a", "1", 2, 2), 60), expiring(file("/a", "1", 1, 1), 5)));
         assertThat(keys.image("/a")).isEqualTo(expiring(file("/a", "1", 2, 2), 60));
     }
 
@@ -76,9 +72,7 @@ class V2StoreRefreshTest {
 
         V2Event event = keys.does(store -> store.set(key("/a"), folderInPlace(), in(60), NOW));
 
-        assertThat(event)
-                .isEqualTo(
-                        refresh(SET, expiring(directory("/a", 2, 2), 60), file("/a", "1", 1, 1)));
+        assertThat(event).isEqualTo(refresh(SET, expiring(directory("/a", 2, 2), 60), file("/a", "1", 1, 1)));
         assertThat(keys.refuses(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 2));
     }
@@ -89,12 +83,7 @@ class V2StoreRefreshTest {
 
         V2Event event = keys.does(store -> store.update(key("/a"), same(), in(60), NOW));
 
-        assertThat(event)
-                .isEqualTo(
-                        refresh(
-                                UPDATE,
-                                expiring(file("/a", "1", 2, 1), 60),
-                                file("/a", "1", 1, 1)));
+        assertThat(event).isEqualTo(refresh(UPDATE, expiring(file("/a", "1", 2, 1), 60), file("/a", "1", 1, 1)));
     }
 
     @Test
@@ -104,11 +93,7 @@ class V2StoreRefreshTest {
         V2Event event = keys.does(store -> store.update(key("/d"), same(), in(50), NOW));
 
         assertThat(event)
-                .isEqualTo(
-                        refresh(
-                                UPDATE,
-                                expiring(directory("/d", 2, 1), 50),
-                                expiring(directory("/d", 1, 1), 1000)));
+                .isEqualTo(refresh(UPDATE, expiring(directory("/d", 2, 1), 50), expiring(directory("/d", 1, 1), 1000)));
         assertThat(keys.image("/d")).isEqualTo(expiring(directory("/d", 1, 1), 50));
     }
 
@@ -124,18 +109,11 @@ class V2StoreRefreshTest {
         V2Condition holds = new V2Condition(Optional.of(Bytes.of("1")), 1);
         V2Condition fails = new V2Condition(Optional.of(Bytes.of("1")), 7);
 
-        V2Event event =
-                keys.does(store -> store.compareAndSwap(key("/a"), holds, same(), in(60), NOW));
+        V2Event event = keys.does(store -> store.compareAndSwap(key("/a"), holds, same(), in(60), NOW));
 
         assertThat(event)
-                .isEqualTo(
-                        refresh(
-                                COMPARE_AND_SWAP,
-                                expiring(file("/a", "1", 2, 1), 60),
-                                file("/a", "1", 1, 1)));
-        assertThat(
-                        keys.refuses(store ->
-                                store.compareAndSwap(key("/a"), fails, same(), in(9), NOW)))
+                .isEqualTo(refresh(COMPARE_AND_SWAP, expiring(file("/a", "1", 2, 1), 60), file("/a", "1", 1, 1)));
+        assertThat(keys.refuses(store -> store.compareAndSwap(key("/a"), fails, same(), in(9), NOW)))
                 .isEqualTo(error(COMPARE_FAILED, "[7 != 2]", 2));
     }
 
@@ -153,7 +131,6 @@ class V2StoreRefreshTest {
     void creationInOrderMakesAnEmptyValueAndIsTold() {
         V2Event event = keys.does(store -> store.createInOrder(key("/q"), same(), in(60), NOW));
 
-        assertThat(event)
-                .isEqualTo(event(CREATE, expiring(file("/q/00000000000000000001", "", 1, 1), 60)));
+        assertThat(event).isEqualTo(event(CREATE, expiring(file("/q/00000000000000000001", "", 1, 1), 60)));
     }
 }

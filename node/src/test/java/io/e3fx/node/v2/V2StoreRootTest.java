@@ -54,9 +54,7 @@ class V2StoreRootTest {
                 .isEqualTo(READ_ONLY);
         assertThat(keys.refuses(store -> store.update(ROOT, same(), in(5), NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(
-                        keys.refuses(store ->
-                                store.compareAndSwap(ROOT, ANY_VALUE, value("2"), NEVER, NOW)))
+        assertThat(keys.refuses(store -> store.compareAndSwap(ROOT, ANY_VALUE, value("2"), NEVER, NOW)))
                 .isEqualTo(READ_ONLY);
     }
 

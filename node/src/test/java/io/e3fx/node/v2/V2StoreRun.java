@@ -53,7 +53,8 @@ final class V2StoreRun {
 
     List<V2Event> expire(Instant now) {
         V2Store.Expired expired = store.expire(now);
-        List<V2Event> events = expired.applied().stream().map(KeyChange.Applied::event).toList();
+        List<V2Event> events =
+                expired.applied().stream().map(KeyChange.Applied::event).toList();
         assertThat(expired.next().etcdIndex()).isEqualTo(store.etcdIndex() + events.size());
         store = expired.next();
         assertThat(store.due()).isEqualTo(dueInTree(store));
@@ -87,7 +88,10 @@ final class V2StoreRun {
 
     /** The keys of all nodes but the root, in their order. */
     List<String> keys() {
-        return contents(store, NOW).keySet().stream().map(KeyPath::toString).sorted().toList();
+        return contents(store, NOW).keySet().stream()
+                .map(KeyPath::toString)
+                .sorted()
+                .toList();
     }
 
     /** All nodes but the root, as reads show them. */
@@ -111,12 +115,11 @@ final class V2StoreRun {
 
     private static List<ExpiringKey> dueInTree(V2Store store) {
         TreeSet<ExpiringKey> due = new TreeSet<>();
-        contents(store, NOW)
-                .forEach((path, image) -> {
-                    if (!image.expiry().isNever()) {
-                        due.add(new ExpiringKey(image.expiry().at(), path));
-                    }
-                });
+        contents(store, NOW).forEach((path, image) -> {
+            if (!image.expiry().isNever()) {
+                due.add(new ExpiringKey(image.expiry().at(), path));
+            }
+        });
         return new ArrayList<>(due);
     }
 
@@ -146,23 +149,15 @@ final class V2StoreRun {
 
     static NodeImage file(String key, String value, long modifiedIndex, long createdIndex) {
         return new NodeImage(
-                key(key),
-                false,
-                Optional.of(Bytes.of(value)),
-                Expiry.NEVER,
-                0,
-                modifiedIndex,
-                createdIndex);
+                key(key), false, Optional.of(Bytes.of(value)), Expiry.NEVER, 0, modifiedIndex, createdIndex);
     }
 
     static NodeImage directory(String key, long modifiedIndex, long createdIndex) {
-        return new NodeImage(
-                key(key), true, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, createdIndex);
+        return new NodeImage(key(key), true, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, createdIndex);
     }
 
     static NodeImage removedFile(String key, long modifiedIndex, long createdIndex) {
-        return new NodeImage(
-                key(key), false, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, createdIndex);
+        return new NodeImage(key(key), false, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, createdIndex);
     }
 
     /** The same node with a time to live that has just begun. */

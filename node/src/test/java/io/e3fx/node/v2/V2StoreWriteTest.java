@@ -55,8 +55,7 @@ class V2StoreWriteTest {
     void setWithTheSameValueIsASuccessToo() {
         keys.set("/a", "1");
 
-        assertThat(keys.set("/a", "1"))
-                .isEqualTo(event(SET, file("/a", "1", 2, 2), file("/a", "1", 1, 1)));
+        assertThat(keys.set("/a", "1")).isEqualTo(event(SET, file("/a", "1", 2, 2), file("/a", "1", 1, 1)));
     }
 
     @Test
@@ -199,10 +198,8 @@ class V2StoreWriteTest {
     void getOfMissingKeyNamesTheFirstMissingPart() {
         keys.set("/a/f", "1");
 
-        assertThat(keys.store().get(key("/a/b/c")))
-                .isEqualTo(new Lookup.Missing(error(KEY_NOT_FOUND, "/a/b", 1)));
-        assertThat(keys.store().get(key("/a/f/b")))
-                .isEqualTo(new Lookup.Missing(error(NOT_A_DIRECTORY, "/a/f", 1)));
+        assertThat(keys.store().get(key("/a/b/c"))).isEqualTo(new Lookup.Missing(error(KEY_NOT_FOUND, "/a/b", 1)));
+        assertThat(keys.store().get(key("/a/f/b"))).isEqualTo(new Lookup.Missing(error(NOT_A_DIRECTORY, "/a/f", 1)));
     }
 
     @Test
@@ -214,9 +211,7 @@ class V2StoreWriteTest {
         keys.delete("/a");
 
         assertThat(V2StoreRun.contents(before, NOW))
-                .containsOnly(
-                        entry(key("/a"), directory("/a", 1, 1)),
-                        entry(key("/a/b"), file("/a/b", "1", 1, 1)));
+                .containsOnly(entry(key("/a"), directory("/a", 1, 1)), entry(key("/a/b"), file("/a/b", "1", 1, 1)));
     }
 
     @Test
@@ -235,7 +230,6 @@ class V2StoreWriteTest {
 
         keys.does(store -> store.set(path, new Content.Value(odd), NEVER, NOW));
 
-        assertThat(keys.store().get(path))
-                .isEqualTo(new Lookup.Found(new TreeNode.File(odd, 1, 1, NEVER)));
+        assertThat(keys.store().get(path)).isEqualTo(new Lookup.Found(new TreeNode.File(odd, 1, 1, NEVER)));
     }
 }

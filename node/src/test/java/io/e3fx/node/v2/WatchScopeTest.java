@@ -21,7 +21,8 @@ class WatchScopeTest {
         "/, /foo, false",
     })
     void plainWatcherSeesItsNodeOnly(String watched, String changed, boolean seen) {
-        assertThat(new WatchScope(key(watched), Depth.NODE).seesLive(key(changed))).isEqualTo(seen);
+        assertThat(new WatchScope(key(watched), Depth.NODE).seesLive(key(changed)))
+                .isEqualTo(seen);
     }
 
     @ParameterizedTest

@@ -66,15 +66,13 @@ class AuthStoreTest {
         run.done(addUser("u"), new AddRole("r"));
 
         assertThat(run.refused(new DeleteUser("x"))).isEqualTo(V3Refusal.USER_NOT_FOUND);
-        assertThat(run.refused(new ChangePassword("x", hash(1))))
-                .isEqualTo(V3Refusal.USER_NOT_FOUND);
+        assertThat(run.refused(new ChangePassword("x", hash(1)))).isEqualTo(V3Refusal.USER_NOT_FOUND);
         assertThat(run.refused(new GrantRole("x", "r"))).isEqualTo(V3Refusal.USER_NOT_FOUND);
         assertThat(run.refused(new GrantRole("u", "x"))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
         assertThat(run.refused(new RevokeRole("u", "r"))).isEqualTo(V3Refusal.ROLE_NOT_GRANTED);
         assertThat(run.refused(new DeleteRole("x"))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
         assertThat(run.refused(grant("x", READ, key("a")))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
-        assertThat(run.refused(new RevokePermission("r", key("a"))))
-                .isEqualTo(V3Refusal.PERMISSION_NOT_GRANTED);
+        assertThat(run.refused(new RevokePermission("r", key("a")))).isEqualTo(V3Refusal.PERMISSION_NOT_GRANTED);
     }
 
     @Test
@@ -104,12 +102,9 @@ class AuthStoreTest {
     void rootIsProtectedWhileItIsEnabled() {
         run.enabled();
 
-        assertThat(run.refused(new DeleteUser("root")))
-                .isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
-        assertThat(run.refused(new RevokeRole("root", "root")))
-                .isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
-        assertThat(run.refused(new DeleteRole("root")))
-                .isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.refused(new DeleteUser("root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.refused(new RevokeRole("root", "root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.refused(new DeleteRole("root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
 
         run.done(new Disable(), new RevokeRole("root", "root"), new DeleteUser("root"));
     }
@@ -118,13 +113,12 @@ class AuthStoreTest {
     void onlyRootChangesUsersWhileItIsEnabled() {
         run.enabled().done(addUser("u"));
 
-        assertThat(run.refused(new AddRole("r"), run.caller("u")))
-                .isEqualTo(V3Refusal.PERMISSION_DENIED);
-        assertThat(run.refused(new AddRole("r"), run.caller("unknown")))
-                .isEqualTo(V3Refusal.PERMISSION_DENIED);
-        assertThat(run.refused(new AddRole("r"), new Caller.Nobody()))
-                .isEqualTo(V3Refusal.USER_EMPTY);
-        assertThat(run.auth().apply(new AddRole("r"), new Caller.User("root", 1)).refusal())
+        assertThat(run.refused(new AddRole("r"), run.caller("u"))).isEqualTo(V3Refusal.PERMISSION_DENIED);
+        assertThat(run.refused(new AddRole("r"), run.caller("unknown"))).isEqualTo(V3Refusal.PERMISSION_DENIED);
+        assertThat(run.refused(new AddRole("r"), new Caller.Nobody())).isEqualTo(V3Refusal.USER_EMPTY);
+        assertThat(run.auth()
+                        .apply(new AddRole("r"), new Caller.User("root", 1))
+                        .refusal())
                 .as("two changes may be under way")
                 .isEmpty();
     }
@@ -138,8 +132,7 @@ class AuthStoreTest {
 
         run.done(new AddRole("s"));
 
-        assertThat(run.auth().refusal(before, put("a", "x"), V3Leases.NONE))
-                .contains(V3Refusal.AUTH_REVISION_OLD);
+        assertThat(run.auth().refusal(before, put("a", "x"), V3Leases.NONE)).contains(V3Refusal.AUTH_REVISION_OLD);
     }
 
     @Test
@@ -153,7 +146,6 @@ class AuthStoreTest {
 
         run.done(new ChangePassword("u", hash(1)), new ChangePassword("certified", hash(1)));
         assertThat(run.refused(new Login("u", hash(0), "t"))).isEqualTo(V3Refusal.AUTH_FAILED);
-        assertThat(run.refused(new Login("certified", hash(1), "t")))
-                .isEqualTo(V3Refusal.AUTH_FAILED);
+        assertThat(run.refused(new Login("certified", hash(1), "t"))).isEqualTo(V3Refusal.AUTH_FAILED);
     }
 }

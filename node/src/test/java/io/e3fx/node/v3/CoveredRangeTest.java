@@ -12,19 +12,17 @@ class CoveredRangeTest {
     private static final List<String> LETTERS = List.of("", "\0", "a", "b", "\u007f");
 
     /** Where ranges begin and end. */
-    private static final List<ByteString> BOUNDS =
-            LETTERS.stream()
-                    .flatMap(one -> LETTERS.stream().map(other -> one + other))
-                    .distinct()
-                    .map(ByteString::of)
-                    .toList();
+    private static final List<ByteString> BOUNDS = LETTERS.stream()
+            .flatMap(one -> LETTERS.stream().map(other -> one + other))
+            .distinct()
+            .map(ByteString::of)
+            .toList();
 
     /** Between any two bounds at least the lower one, and what follows it at once. */
-    private static final List<ByteString> KEYS =
-            BOUNDS.stream()
-                    .flatMap(bound -> Stream.of(bound, bound.withZeroBehind()))
-                    .filter(key -> !key.isEmpty())
-                    .toList();
+    private static final List<ByteString> KEYS = BOUNDS.stream()
+            .flatMap(bound -> Stream.of(bound, bound.withZeroBehind()))
+            .filter(key -> !key.isEmpty())
+            .toList();
 
     @Test
     void rangeIsCoveredWhenEachOfItsKeysIs() {
@@ -33,12 +31,13 @@ class CoveredRangeTest {
         int covered = 0;
         for (int i = 0; i < 50_000; i++) {
             KeyRange wanted = range(random);
-            List<KeyRange> others =
-                    Stream.generate(() -> range(random)).limit(random.nextInt(5)).sorted().toList();
-            boolean expected =
-                    KEYS.stream()
-                            .filter(wanted::contains)
-                            .allMatch(key -> others.stream().anyMatch(each -> each.contains(key)));
+            List<KeyRange> others = Stream.generate(() -> range(random))
+                    .limit(random.nextInt(5))
+                    .sorted()
+                    .toList();
+            boolean expected = KEYS.stream()
+                    .filter(wanted::contains)
+                    .allMatch(key -> others.stream().anyMatch(each -> each.contains(key)));
 
             assertThat(wanted.isCoveredBy(others))
                     .as("seed %d: %s by %s", seed, wanted, others)
@@ -49,8 +48,6 @@ class CoveredRangeTest {
     }
 
     private static KeyRange range(Random random) {
-        return new KeyRange(
-                BOUNDS.get(random.nextInt(BOUNDS.size())),
-                BOUNDS.get(random.nextInt(BOUNDS.size())));
+        return new KeyRange(BOUNDS.get(random.nextInt(BOUNDS.size())), BOUNDS.get(random.nextInt(BOUNDS.size())));
     }
 }

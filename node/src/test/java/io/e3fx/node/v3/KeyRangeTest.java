@@ -7,10 +7,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeyRangeTest {
-    private static final List<ByteString> KEYS =
-            Stream.of("", "\0", "A", "a", "a\0", "a/", "aa", "b", "\u00e9")
-                    .map(ByteString::of)
-                    .toList();
+    private static final List<ByteString> KEYS = Stream.of("", "\0", "A", "a", "a\0", "a/", "aa", "b", "\u00e9")
+            .map(ByteString::of)
+            .toList();
 
     @Test
     void keysAreOrderedAsUnsignedBytes() {

@@ -64,14 +64,12 @@ class KeyspaceTest {
     void compactedRevisionItselfCanStillBeReadAndWatched() {
         Keyspace compacted = KEYS.compacted(5);
 
-        assertThat(List.of(compacted, compacted.swept(1000)))
-                .allSatisfy(keys -> {
-                    assertThat(keys.range(KeyRange.ALL, 5)).containsExactly(B3, C5);
-                    assertThat(keys.range(KeyRange.ALL)).containsExactly(A6, B3, C5);
-                    assertThat(keys.events(5, KeyRange.ALL)).containsExactly(event(A5), event(C5));
-                    assertThatThrownBy(() -> keys.events(4, KeyRange.ALL))
-                            .isInstanceOf(IllegalArgumentException.class);
-                });
+        assertThat(List.of(compacted, compacted.swept(1000))).allSatisfy(keys -> {
+            assertThat(keys.range(KeyRange.ALL, 5)).containsExactly(B3, C5);
+            assertThat(keys.range(KeyRange.ALL)).containsExactly(A6, B3, C5);
+            assertThat(keys.events(5, KeyRange.ALL)).containsExactly(event(A5), event(C5));
+            assertThatThrownBy(() -> keys.events(4, KeyRange.ALL)).isInstanceOf(IllegalArgumentException.class);
+        });
     }
 
     @Test

@@ -70,20 +70,17 @@ final class NaiveStore {
         return switch (request) {
             case V3Request.Txn txn when changesAKeyTwice(txn) -> V3Refusal.DUPLICATE_KEY;
             case Op<?> op ->
-                    flat(op).map(this::refusalOfOne)
-                            .filter(Objects::nonNull)
-                            .findFirst()
-                            .orElse(null);
+                flat(op).map(this::refusalOfOne)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
             case V3Request.Compact(long to) when to <= compacted -> V3Refusal.COMPACTED;
             case V3Request.Compact(long to) when to > revision() -> V3Refusal.FUTURE_REVISION;
             case V3Request.Compact _ -> null;
-            case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) ->
-                    V3Refusal.LEASE_EXISTS;
+            case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) -> V3Refusal.LEASE_EXISTS;
             case V3Request.LeaseGrant _ -> null;
-            case V3Request.LeaseRevoke(long id) ->
-                    leases.containsKey(id) ? null : V3Refusal.LEASE_NOT_FOUND;
-            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ ->
-                    throw unknown();
+            case V3Request.LeaseRevoke(long id) -> leases.containsKey(id) ? null : V3Refusal.LEASE_NOT_FOUND;
+            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ -> throw unknown();
         };
     }
 
@@ -93,16 +90,13 @@ final class NaiveStore {
 
     private @Nullable V3Refusal refusalOfOne(Op<?> op) {
         return switch (op) {
-            case V3Request.Range range when range.revision() > revision() ->
-                    V3Refusal.FUTURE_REVISION;
-            case V3Request.Range range when range.revision() > 0 && range.revision() < compacted ->
-                    V3Refusal.COMPACTED;
-            case V3Request.Put put when put.lease() != 0 && !leases.containsKey(put.lease()) ->
-                    V3Refusal.LEASE_NOT_FOUND;
+            case V3Request.Range range when range.revision() > revision() -> V3Refusal.FUTURE_REVISION;
+            case V3Request.Range range when range.revision() > 0 && range.revision() < compacted -> V3Refusal.COMPACTED;
             case V3Request.Put put
-                    when put.options().stream().anyMatch(option -> option != Option.PREV_KV)
-                            && !pairsAt.getLast().containsKey(put.key()) ->
-                    V3Refusal.KEY_NOT_FOUND;
+            when put.lease() != 0 && !leases.containsKey(put.lease()) -> V3Refusal.LEASE_NOT_FOUND;
+            case V3Request.Put put
+            when put.options().stream().anyMatch(option -> option != Option.PREV_KV)
+                    && !pairsAt.getLast().containsKey(put.key()) -> V3Refusal.KEY_NOT_FOUND;
             default -> null;
         };
     }
@@ -118,18 +112,14 @@ final class NaiveStore {
     private static boolean changesAKeyTwice(V3Request.Txn txn) {
         return ways(txn).stream()
                 .anyMatch(ops ->
-                        ops.stream()
-                                .anyMatch(op ->
-                                        op instanceof V3Request.Put put
-                                                && changes(ops, put.key()) > 1));
+                        ops.stream().anyMatch(op -> op instanceof V3Request.Put put && changes(ops, put.key()) > 1));
     }
 
     private static long changes(List<Op<?>> ops, ByteString key) {
         return ops.stream()
-                .filter(op ->
-                        (op instanceof V3Request.Put put && put.key().equals(key))
-                                || (op instanceof V3Request.DeleteRange delete
-                                        && delete.keys().contains(key)))
+                .filter(op -> (op instanceof V3Request.Put put && put.key().equals(key))
+                        || (op instanceof V3Request.DeleteRange delete
+                                && delete.keys().contains(key)))
                 .count();
     }
 
@@ -145,10 +135,9 @@ final class NaiveStore {
                 List<List<Op<?>>> next = new ArrayList<>();
                 for (List<Op<?>> way : ways) {
                     for (List<Op<?>> more : ways(each)) {
-                        next.add(
-                                Stream.concat(way.stream(), more.stream())
-                                        .<Op<?>>map(o -> o)
-                                        .toList());
+                        next.add(Stream.concat(way.stream(), more.stream())
+                                .<Op<?>>map(o -> o)
+                                .toList());
                     }
                 }
                 ways = next;
@@ -169,12 +158,9 @@ final class NaiveStore {
             case V3Request.LeaseGrant(long id, long ttl) -> leases.put(id, ttl);
             case V3Request.LeaseRevoke(long id) -> {
                 leases.remove(id);
-                before.values().stream()
-                        .filter(pair -> pair.lease() == id)
-                        .forEach(pair -> delete(pair, now, changes));
+                before.values().stream().filter(pair -> pair.lease() == id).forEach(pair -> delete(pair, now, changes));
             }
-            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ ->
-                    throw unknown();
+            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ -> throw unknown();
         }
         if (!changes.isEmpty()) {
             pairsAt.add(now);
@@ -194,14 +180,13 @@ final class NaiveStore {
                 KeyValue prev = now.get(put.key());
                 boolean keepsValue = put.options().contains(Option.IGNORE_VALUE);
                 boolean keepsLease = put.options().contains(Option.IGNORE_LEASE);
-                KeyValue next =
-                        new KeyValue(
-                                put.key(),
-                                keepsValue ? prev.value() : put.value(),
-                                prev == null ? revision() + 1 : prev.createRevision(),
-                                revision() + 1,
-                                prev == null ? 1 : prev.version() + 1,
-                                keepsLease ? prev.lease() : put.lease());
+                KeyValue next = new KeyValue(
+                        put.key(),
+                        keepsValue ? prev.value() : put.value(),
+                        prev == null ? revision() + 1 : prev.createRevision(),
+                        revision() + 1,
+                        prev == null ? 1 : prev.version() + 1,
+                        keepsLease ? prev.lease() : put.lease());
                 now.put(put.key(), next);
                 changes.add(next);
                 boolean isAsked = put.options().contains(Option.PREV_KV);
@@ -209,13 +194,12 @@ final class NaiveStore {
                         revision() + 1, Optional.ofNullable(prev).filter(pair -> isAsked));
             }
             case V3Request.DeleteRange(KeyRange keys, var options) -> {
-                List<KeyValue> gone =
-                        now.values().stream().filter(pair -> keys.contains(pair.key())).toList();
+                List<KeyValue> gone = now.values().stream()
+                        .filter(pair -> keys.contains(pair.key()))
+                        .toList();
                 gone.forEach(pair -> delete(pair, now, changes));
                 yield new V3Response.DeleteRange(
-                        revision(changes),
-                        gone.size(),
-                        options.contains(Option.PREV_KV) ? gone : List.of());
+                        revision(changes), gone.size(), options.contains(Option.PREV_KV) ? gone : List.of());
             }
             case V3Request.Txn txn -> {
                 boolean succeeded = holds(txn, before);
@@ -228,8 +212,7 @@ final class NaiveStore {
         };
     }
 
-    private void delete(
-            KeyValue pair, NavigableMap<ByteString, KeyValue> now, List<KeyValue> changes) {
+    private void delete(KeyValue pair, NavigableMap<ByteString, KeyValue> now, List<KeyValue> changes) {
         now.remove(pair.key());
         changes.add(new KeyValue(pair.key(), ByteString.EMPTY, 0, revision() + 1, 0, 0));
     }
@@ -240,27 +223,24 @@ final class NaiveStore {
 
     private V3Response.Range read(
             V3Request.Range range, NavigableMap<ByteString, KeyValue> now, List<KeyValue> changes) {
-        NavigableMap<ByteString, KeyValue> pairs =
-                range.revision() > 0 ? pairsAt.get((int) range.revision()) : now;
-        List<KeyValue> inRange =
-                pairs.values().stream().filter(kv -> range.keys().contains(kv.key())).toList();
+        NavigableMap<ByteString, KeyValue> pairs = range.revision() > 0 ? pairsAt.get((int) range.revision()) : now;
+        List<KeyValue> inRange = pairs.values().stream()
+                .filter(kv -> range.keys().contains(kv.key()))
+                .toList();
         if (range.options().contains(Option.COUNT_ONLY)) {
             return new V3Response.Range(revision(changes), List.of(), false, inRange.size());
         }
         long limit = range.limit() > 0 ? range.limit() : Integer.MAX_VALUE;
         Comparator<KeyValue> order = Comparator.comparingLong(KeyValue::modRevision);
-        List<KeyValue> sorted =
-                range.sort().order() == Sort.Order.NONE
-                        ? inRange
-                        : inRange.stream().sorted(order.thenComparing(KeyValue::key)).toList();
+        List<KeyValue> sorted = range.sort().order() == Sort.Order.NONE
+                ? inRange
+                : inRange.stream().sorted(order.thenComparing(KeyValue::key)).toList();
         boolean keysOnly = range.options().contains(Option.KEYS_ONLY);
-        List<KeyValue> kvs =
-                sorted.stream()
-                        .limit(limit)
-                        .map(pair -> keysOnly ? pair.withoutValue() : pair)
-                        .toList();
-        return new V3Response.Range(
-                revision(changes), kvs, kvs.size() < inRange.size(), inRange.size());
+        List<KeyValue> kvs = sorted.stream()
+                .limit(limit)
+                .map(pair -> keysOnly ? pair.withoutValue() : pair)
+                .toList();
+        return new V3Response.Range(revision(changes), kvs, kvs.size() < inRange.size(), inRange.size());
     }
 
     private static boolean holds(V3Request.Txn txn, NavigableMap<ByteString, KeyValue> pairs) {
@@ -269,16 +249,15 @@ final class NaiveStore {
 
     /** Knows versions and values, and whether they are equal. */
     private static boolean holds(Compare compare, NavigableMap<ByteString, KeyValue> pairs) {
-        List<KeyValue> compared =
-                pairs.values().stream().filter(kv -> compare.keys().contains(kv.key())).toList();
+        List<KeyValue> compared = pairs.values().stream()
+                .filter(kv -> compare.keys().contains(kv.key()))
+                .toList();
         return switch (compare.target()) {
             case Compare.Version(long version) ->
-                    compared.isEmpty()
-                            ? version == 0
-                            : compared.stream().allMatch(pair -> pair.version() == version);
+                compared.isEmpty() ? version == 0 : compared.stream().allMatch(pair -> pair.version() == version);
             case Compare.Value(ByteString value) ->
-                    !compared.isEmpty()
-                            && compared.stream().allMatch(pair -> pair.value().equals(value));
+                !compared.isEmpty()
+                        && compared.stream().allMatch(pair -> pair.value().equals(value));
             default -> throw new IllegalArgumentException("not known here: " + compare);
         };
     }

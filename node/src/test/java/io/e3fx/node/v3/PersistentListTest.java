@@ -44,7 +44,9 @@ class PersistentListTest {
                 sequence = sequence.removed(position);
             }
             if (step % 500 == 0) {
-                assertThat(sequence.equals(expected)).as("seed %d, step %d", seed, step).isTrue();
+                assertThat(sequence.equals(expected))
+                        .as("seed %d, step %d", seed, step)
+                        .isTrue();
             }
         }
         assertThat(sequence).isEqualTo(PersistentList.of(expected));
@@ -60,7 +62,8 @@ class PersistentListTest {
             }
         }
 
-        assertThat(sequence.equals(IntStream.range(49_000, 50_000).boxed().toList())).isTrue();
+        assertThat(sequence.equals(IntStream.range(49_000, 50_000).boxed().toList()))
+                .isTrue();
     }
 
     @Test
@@ -70,8 +73,7 @@ class PersistentListTest {
         before.inserted(0, "x").replaced(1, "y").removed(2);
 
         assertThat(before).containsExactly("a", "b");
-        assertThatThrownBy(() -> before.set(0, "x"))
-                .isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> before.set(0, "x")).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
@@ -80,9 +82,7 @@ class PersistentListTest {
 
         assertThatThrownBy(() -> one.get(1)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> one.removed(1)).isInstanceOf(IndexOutOfBoundsException.class);
-        assertThatThrownBy(() -> one.replaced(-1, "b"))
-                .isInstanceOf(IndexOutOfBoundsException.class);
-        assertThatThrownBy(() -> one.inserted(2, "b"))
-                .isInstanceOf(IndexOutOfBoundsException.class);
+        assertThatThrownBy(() -> one.replaced(-1, "b")).isInstanceOf(IndexOutOfBoundsException.class);
+        assertThatThrownBy(() -> one.inserted(2, "b")).isInstanceOf(IndexOutOfBoundsException.class);
     }
 }

@@ -34,10 +34,10 @@ public final class RandomRequests {
             case 4 -> new V3Request.DeleteRange(keys(), some(EnumSet.of(Option.PREV_KV)));
             case 5, 6, 7 -> range(revision);
             default ->
-                    new V3Request.Txn(
-                            random.nextInt(3) == 0 ? List.of() : List.of(compare()),
-                            ops(revision, depth + 1),
-                            ops(revision, depth + 1));
+                new V3Request.Txn(
+                        random.nextInt(3) == 0 ? List.of() : List.of(compare()),
+                        ops(revision, depth + 1),
+                        ops(revision, depth + 1));
         };
     }
 
@@ -48,10 +48,9 @@ public final class RandomRequests {
     }
 
     private V3Request.Put put() {
-        Set<Option> options =
-                random.nextInt(4) == 0
-                        ? some(EnumSet.of(Option.PREV_KV, Option.IGNORE_VALUE, Option.IGNORE_LEASE))
-                        : Set.of();
+        Set<Option> options = random.nextInt(4) == 0
+                ? some(EnumSet.of(Option.PREV_KV, Option.IGNORE_VALUE, Option.IGNORE_LEASE))
+                : Set.of();
         long lease = random.nextInt(3) == 0 ? lease() : 0;
         return new V3Request.Put(key(), value(), lease, options);
     }
@@ -68,9 +67,7 @@ public final class RandomRequests {
 
     private Compare compare() {
         Compare.Target target =
-                random.nextBoolean()
-                        ? new Compare.Version(random.nextInt(3))
-                        : new Compare.Value(value());
+                random.nextBoolean() ? new Compare.Version(random.nextInt(3)) : new Compare.Value(value());
         return new Compare(keys(), Compare.Result.EQUAL, target);
     }
 

@@ -21,14 +21,13 @@ class RequestCheckTest {
     void emptyKeyIsRefusedEverywhere() {
         Compare compare = new Compare(range("", "b"), Compare.Result.EQUAL, new Compare.Version(0));
 
-        assertThat(
-                        List.of(
-                                range(range("", "\0")),
-                                put("", "x"),
-                                delete(range("", "\0")),
-                                txn(put("", "x")),
-                                txn(txn(range(key("")))),
-                                txn(List.of(compare), List.of(), List.of())))
+        assertThat(List.of(
+                        range(range("", "\0")),
+                        put("", "x"),
+                        delete(range("", "\0")),
+                        txn(put("", "x")),
+                        txn(txn(range(key("")))),
+                        txn(List.of(compare), List.of(), List.of())))
                 .allSatisfy(request -> assertRefused(request, V3Refusal.KEY_NOT_PROVIDED));
     }
 
@@ -61,28 +60,21 @@ class RequestCheckTest {
     /** Cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
     @Test
     void keyThatIsPutTwiceOrPutAndDeletedIsADuplicate() {
-        assertThat(
-                        List.of(
-                                txn(put("a", "1"), put("a", "2")),
-                                txn(delete(key("a")), put("a", "2")),
-                                txn(put("b", "2"), delete(range("a", "c"))),
-                                txn(put("a", "1"), txn(put("a", "2"))),
-                                txn(txn(put("a", "1")), txn(put("a", "2"))),
-                                txn(txn(put("a", "1")), txn(delete(key("a")))),
-                                txn(
-                                        List.of(),
-                                        List.of(),
-                                        List.of(txn(put("a", "1"), put("a", "2"))))))
+        assertThat(List.of(
+                        txn(put("a", "1"), put("a", "2")),
+                        txn(delete(key("a")), put("a", "2")),
+                        txn(put("b", "2"), delete(range("a", "c"))),
+                        txn(put("a", "1"), txn(put("a", "2"))),
+                        txn(txn(put("a", "1")), txn(put("a", "2"))),
+                        txn(txn(put("a", "1")), txn(delete(key("a")))),
+                        txn(List.of(), List.of(), List.of(txn(put("a", "1"), put("a", "2"))))))
                 .allSatisfy(request -> assertRefused(request, V3Refusal.DUPLICATE_KEY));
     }
 
     @Test
     void listsOfWhichOneRunsMayWriteTheSameKeys() {
         assertAllowed(txn(List.of(), List.of(put("a", "1")), List.of(put("a", "2"))));
-        assertAllowed(
-                txn(
-                        put("b", "1"),
-                        txn(List.of(), List.of(put("a", "1")), List.of(delete(key("a"))))));
+        assertAllowed(txn(put("b", "1"), txn(List.of(), List.of(put("a", "1")), List.of(delete(key("a"))))));
     }
 
     @Test
@@ -108,11 +100,12 @@ class RequestCheckTest {
     }
 
     private static List<Op<?>> puts(String prefix, int count) {
-        return IntStream.range(0, count).<Op<?>>mapToObj(i -> put(prefix + i, "")).toList();
+        return IntStream.range(0, count)
+                .<Op<?>>mapToObj(i -> put(prefix + i, ""))
+                .toList();
     }
 
     private static List<Compare> compares(int count) {
-        return Collections.nCopies(
-                count, new Compare(key("a"), Compare.Result.EQUAL, new Compare.Version(0)));
+        return Collections.nCopies(count, new Compare(key("a"), Compare.Result.EQUAL, new Compare.Version(0)));
     }
 }

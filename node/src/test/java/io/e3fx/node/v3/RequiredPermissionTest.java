@@ -43,8 +43,7 @@ class RequiredPermissionTest {
     }
 
     static Stream<Row> rows() {
-        return Stream.of(ofRanges(), ofWrites(), ofTransactions(), ofLeases())
-                .flatMap(List::stream);
+        return Stream.of(ofRanges(), ofWrites(), ofTransactions(), ofLeases()).flatMap(List::stream);
     }
 
     private static List<Row> ofRanges() {
@@ -75,10 +74,7 @@ class RequiredPermissionTest {
                 mayNot(delete(range("a", "c")), WRITE_A),
                 may(delete(range("a", "c")), WRITE_A_TO_C),
                 mayNot(delete(range("a", "c"), Option.PREV_KV), WRITE_A_TO_C),
-                may(
-                        delete(range("a", "c"), Option.PREV_KV),
-                        WRITE_A_TO_C,
-                        new V3Permission(READ, range("a", "d"))),
+                may(delete(range("a", "c"), Option.PREV_KV), WRITE_A_TO_C, new V3Permission(READ, range("a", "d"))),
                 mayNot(new Compact(1), READ_A_TO_C, WRITE_A_TO_C, BOTH_FROM_B));
     }
 
@@ -91,10 +87,7 @@ class RequiredPermissionTest {
                 mayNot(txn(put("a", "x"), range(key("a"))), WRITE_A),
                 mayNot(txn(List.of(), List.of(put("a", "x")), List.of(put("b", "x"))), WRITE_A),
                 mayNot(txn(List.of(), List.of(put("a", "x")), List.of(put("b", "x"))), WRITE_B),
-                may(
-                        txn(List.of(), List.of(put("a", "x")), List.of(put("b", "x"))),
-                        WRITE_A,
-                        WRITE_B),
+                may(txn(List.of(), List.of(put("a", "x")), List.of(put("b", "x"))), WRITE_A, WRITE_B),
                 mayNot(txn(txn(txn(put("b", "x")))), WRITE_A),
                 may(txn(txn(txn(put("b", "x")))), WRITE_B));
     }
@@ -118,16 +111,12 @@ class RequiredPermissionTest {
         store.done(new LeaseGrant(1, 60));
         store.done(new LeaseGrant(2, 60));
         store.done(txn(put("a", "x", 1), put("b", "x", 1)));
-        V3AuthRun auth =
-                new V3AuthRun()
-                        .enabled()
-                        .done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
+        V3AuthRun auth = new V3AuthRun().enabled().done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
         row.permissions().forEach(each -> auth.done(grant("r", each.type(), each.keys())));
 
-        Optional<V3Refusal> refusal =
-                auth.auth().refusal(auth.caller("u"), row.request(), store.store().leases());
+        Optional<V3Refusal> refusal = auth.auth()
+                .refusal(auth.caller("u"), row.request(), store.store().leases());
 
-        assertThat(refusal)
-                .isEqualTo(row.may() ? Optional.empty() : Optional.of(V3Refusal.PERMISSION_DENIED));
+        assertThat(refusal).isEqualTo(row.may() ? Optional.empty() : Optional.of(V3Refusal.PERMISSION_DENIED));
     }
 }

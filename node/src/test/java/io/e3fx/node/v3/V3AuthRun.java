@@ -37,10 +37,7 @@ final class V3AuthRun {
 
     /** A user root with the role root, and authentication is on. */
     V3AuthRun enabled() {
-        return done(
-                addUser("root"),
-                new V3AuthChange.GrantRole("root", "root"),
-                new V3AuthChange.Enable());
+        return done(addUser("root"), new V3AuthChange.GrantRole("root", "root"), new V3AuthChange.Enable());
     }
 
     /** That user as it is known now. */

@@ -65,8 +65,7 @@ class V3StoreCompactionTest {
         run.done(new V3Request.Compact(3));
 
         assertThat(run.store().events(3, KeyRange.ALL).getFirst().prevKv()).isEmpty();
-        assertThat(run.store().events(4, KeyRange.ALL).getFirst().prevKv())
-                .contains(kv("a", "2", 2, 3, 2));
+        assertThat(run.store().events(4, KeyRange.ALL).getFirst().prevKv()).contains(kv("a", "2", 2, 3, 2));
     }
 
     /** Case compact-txn-write-range. */

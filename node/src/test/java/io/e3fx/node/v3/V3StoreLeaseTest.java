@@ -41,8 +41,7 @@ class V3StoreLeaseTest {
 
     @Test
     void longestTimeIsNineBillionSeconds() {
-        assertThat(run.refused(new LeaseGrant(3, 9_000_000_001L)))
-                .isEqualTo(V3Refusal.LEASE_TTL_TOO_LARGE);
+        assertThat(run.refused(new LeaseGrant(3, 9_000_000_001L))).isEqualTo(V3Refusal.LEASE_TTL_TOO_LARGE);
         run.done(new LeaseGrant(3, 9_000_000_000L));
     }
 
@@ -118,8 +117,7 @@ class V3StoreLeaseTest {
         run.done(put("b", "1", 2));
         run.done(put("c", "1", 1));
 
-        assertThat(run.done(new LeaseExpire(List.of(time(1), time(2)))))
-                .isEqualTo(new V3Response.Done(6));
+        assertThat(run.done(new LeaseExpire(List.of(time(1), time(2))))).isEqualTo(new V3Response.Done(6));
         assertThat(run.kvs(KeyRange.ALL)).isEmpty();
         assertThat(run.store().events(5, KeyRange.ALL)).hasSize(2);
         assertThat(run.store().leases().byId()).isEmpty();

@@ -36,14 +36,12 @@ class V3StoreRangeTest {
 
     @Test
     void rangeHasItsPairsInTheOrderOfKeysAndTheirCount() {
-        assertThat(run.done(range(range("a", "c"))))
-                .isEqualTo(new V3Response.Range(7, List.of(A, B), false, 2));
+        assertThat(run.done(range(range("a", "c")))).isEqualTo(new V3Response.Range(7, List.of(A, B), false, 2));
     }
 
     @Test
     void missingKeyIsAnEmptyAnswer() {
-        assertThat(run.done(range(key("x"))))
-                .isEqualTo(new V3Response.Range(7, List.of(), false, 0));
+        assertThat(run.done(range(key("x")))).isEqualTo(new V3Response.Range(7, List.of(), false, 0));
     }
 
     @ParameterizedTest
@@ -60,8 +58,7 @@ class V3StoreRangeTest {
     @ParameterizedTest
     @ValueSource(longs = {3, 4, 0, -1, Long.MAX_VALUE})
     void limitThatIsLargeEnoughOrNoneLeavesNothingOut(long limit) {
-        assertThat(run.done(limited(limit)))
-                .isEqualTo(new V3Response.Range(7, List.of(A, B, C), false, 3));
+        assertThat(run.done(limited(limit))).isEqualTo(new V3Response.Range(7, List.of(A, B, C), false, 3));
     }
 
     @ParameterizedTest
@@ -114,8 +111,7 @@ class V3StoreRangeTest {
 
     @Test
     void keysOnlyLeavesTheValuesOut() {
-        assertThat(run.done(range(key("a"), Option.KEYS_ONLY)).kvs())
-                .containsExactly(kv("a", "", 2, 7, 2));
+        assertThat(run.done(range(key("a"), Option.KEYS_ONLY)).kvs()).containsExactly(kv("a", "", 2, 7, 2));
     }
 
     @Test
@@ -128,12 +124,7 @@ class V3StoreRangeTest {
     @Test
     void pastIsReadUnderTheCurrentHeader() {
         assertThat(run.done(at(3)))
-                .isEqualTo(
-                        new V3Response.Range(
-                                7,
-                                List.of(kv("a", "0", 2, 2, 1), kv("b", "0", 3, 3, 1)),
-                                false,
-                                2));
+                .isEqualTo(new V3Response.Range(7, List.of(kv("a", "0", 2, 2, 1), kv("b", "0", 3, 3, 1)), false, 2));
     }
 
     @ParameterizedTest
@@ -145,13 +136,15 @@ class V3StoreRangeTest {
     @Test
     void futureRevisionIsRefused() {
         assertThat(run.refused(at(8))).isEqualTo(V3Refusal.FUTURE_REVISION);
-        assertThat(run.store().range(at(8)))
-                .isEqualTo(new V3Outcome.Refused<>(V3Refusal.FUTURE_REVISION));
+        assertThat(run.store().range(at(8))).isEqualTo(new V3Outcome.Refused<>(V3Refusal.FUTURE_REVISION));
     }
 
     private String keys(V3Request.Range request) {
         return String.join(
-                "", run.done(request).kvs().stream().map(pair -> pair.key().toString()).toList());
+                "",
+                run.done(request).kvs().stream()
+                        .map(pair -> pair.key().toString())
+                        .toList());
     }
 
     private static V3Request.Range at(long revision) {

@@ -49,10 +49,8 @@ final class V3StoreRun {
         return range(keys, 0, 0, Sort.NONE, options);
     }
 
-    static V3Request.Range range(
-            KeyRange keys, long revision, long limit, Sort sort, Option... options) {
-        return new V3Request.Range(
-                keys, revision, limit, sort, RevisionFilter.NONE, Set.of(options));
+    static V3Request.Range range(KeyRange keys, long revision, long limit, Sort sort, Option... options) {
+        return new V3Request.Range(keys, revision, limit, sort, RevisionFilter.NONE, Set.of(options));
     }
 
     static V3Request.Put put(String key, String value, Option... options) {
@@ -80,8 +78,7 @@ final class V3StoreRun {
         return kv(key, value, created, modified, version, 0);
     }
 
-    static KeyValue kv(
-            String key, String value, long created, long modified, long version, long lease) {
+    static KeyValue kv(String key, String value, long created, long modified, long version, long lease) {
         return new KeyValue(bytes(key), bytes(value), created, modified, version, lease);
     }
 }

@@ -44,8 +44,7 @@ class V3StoreTxnTest {
         run.done(put("a", "1"));
         run.done(txn(put("c", "1"), delete(key("a")), put("b", "1")));
 
-        assertThat(run.kvs(KeyRange.ALL))
-                .containsExactly(kv("b", "1", 3, 3, 1), kv("c", "1", 3, 3, 1));
+        assertThat(run.kvs(KeyRange.ALL)).containsExactly(kv("b", "1", 3, 3, 1), kv("c", "1", 3, 3, 1));
         assertThat(run.store().events(3, KeyRange.ALL))
                 .containsExactly(
                         new V3Event(kv("c", "1", 3, 3, 1), Optional.empty()),
@@ -59,12 +58,7 @@ class V3StoreTxnTest {
         run.done(put("a", "0"));
 
         V3Response.Txn txn =
-                run.done(
-                        txn(
-                                range(key("a")),
-                                put("a", "1"),
-                                range(key("a")),
-                                range(key("a"), 2, 0, Sort.NONE)));
+                run.done(txn(range(key("a")), put("a", "1"), range(key("a")), range(key("a"), 2, 0, Sort.NONE)));
 
         assertThat(txn.responses())
                 .containsExactly(
@@ -86,15 +80,12 @@ class V3StoreTxnTest {
     void nestedComparisonsSeeTheStoreBeforeTheWholeTransaction() {
         run.done(put("a", "1"));
         Compare is2 = equal("a", new Compare.Value(bytes("2")));
-        V3Request.Txn nested =
-                txn(List.of(is2), List.of(put("b", "new")), List.of(put("b", "old")));
+        V3Request.Txn nested = txn(List.of(is2), List.of(put("b", "new")), List.of(put("b", "old")));
 
         V3Response.Txn txn = run.done(txn(put("a", "2"), nested));
 
         assertThat(txn.responses().getLast())
-                .isEqualTo(
-                        new V3Response.Txn(
-                                3, false, List.of(new V3Response.Put(3, Optional.empty()))));
+                .isEqualTo(new V3Response.Txn(3, false, List.of(new V3Response.Put(3, Optional.empty()))));
         assertThat(run.kvs(key("b"))).containsExactly(kv("b", "old", 3, 3, 1));
     }
 
@@ -104,8 +95,7 @@ class V3StoreTxnTest {
 
         assertThat(run.refused(txn(put("b", "1"), put("c", "", Option.IGNORE_VALUE))))
                 .isEqualTo(V3Refusal.KEY_NOT_FOUND);
-        assertThat(run.refused(txn(put("b", "1"), put("c", "1", 5))))
-                .isEqualTo(V3Refusal.LEASE_NOT_FOUND);
+        assertThat(run.refused(txn(put("b", "1"), put("c", "1", 5)))).isEqualTo(V3Refusal.LEASE_NOT_FOUND);
         assertThat(run.refused(txn(put("b", "1"), txn(range(key("a"), 9, 0, Sort.NONE)))))
                 .isEqualTo(V3Refusal.FUTURE_REVISION);
     }
@@ -126,8 +116,7 @@ class V3StoreTxnTest {
 
     @Test
     void keyThatWouldChangeTwiceIsRefusedEvenWhenNobodyLookedAtTheDoor() {
-        assertThat(run.refused(txn(put("a", "1"), put("a", "2"))))
-                .isEqualTo(V3Refusal.DUPLICATE_KEY);
+        assertThat(run.refused(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Refusal.DUPLICATE_KEY);
     }
 
     @Test
@@ -138,8 +127,7 @@ class V3StoreTxnTest {
 
         assertThat(txn.responses())
                 .containsExactly(
-                        new V3Response.DeleteRange(3, 1, List.of()),
-                        new V3Response.DeleteRange(3, 0, List.of()));
+                        new V3Response.DeleteRange(3, 1, List.of()), new V3Response.DeleteRange(3, 0, List.of()));
     }
 
     @Test
@@ -190,7 +178,8 @@ class V3StoreTxnTest {
 
         assertThat(holds(range("a", "c"), Result.EQUAL, value("1"))).isTrue();
         assertThat(holds(range("a", "\0"), Result.EQUAL, value("1"))).isFalse();
-        assertThat(holds(range("x", "\0"), Result.EQUAL, new Compare.Version(0))).isTrue();
+        assertThat(holds(range("x", "\0"), Result.EQUAL, new Compare.Version(0)))
+                .isTrue();
     }
 
     /** Case txn-compare-unknown. */

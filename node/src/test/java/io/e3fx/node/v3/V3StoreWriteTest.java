@@ -33,8 +33,7 @@ class V3StoreWriteTest {
     void pairBeforeComesWhenAskedForAndThere() {
         assertThat(run.done(put("a", "1", Option.PREV_KV)).prevKv()).isEmpty();
         assertThat(run.done(put("a", "2")).prevKv()).isEmpty();
-        assertThat(run.done(put("a", "3", Option.PREV_KV)).prevKv())
-                .contains(kv("a", "2", 2, 3, 2));
+        assertThat(run.done(put("a", "3", Option.PREV_KV)).prevKv()).contains(kv("a", "2", 2, 3, 2));
     }
 
     @Test
@@ -57,10 +56,8 @@ class V3StoreWriteTest {
 
     @Test
     void ignoreValueAndIgnoreLeaseNeedTheKey() {
-        assertThat(run.refused(put("a", "", Option.IGNORE_VALUE)))
-                .isEqualTo(V3Refusal.KEY_NOT_FOUND);
-        assertThat(run.refused(put("a", "1", Option.IGNORE_LEASE)))
-                .isEqualTo(V3Refusal.KEY_NOT_FOUND);
+        assertThat(run.refused(put("a", "", Option.IGNORE_VALUE))).isEqualTo(V3Refusal.KEY_NOT_FOUND);
+        assertThat(run.refused(put("a", "1", Option.IGNORE_LEASE))).isEqualTo(V3Refusal.KEY_NOT_FOUND);
     }
 
     @Test
@@ -84,8 +81,7 @@ class V3StoreWriteTest {
     void deletedPairsComeOnlyWhenAskedFor() {
         run.done(put("a", "1"));
 
-        assertThat(run.done(delete(key("a"))))
-                .isEqualTo(new V3Response.DeleteRange(3, 1, List.of()));
+        assertThat(run.done(delete(key("a")))).isEqualTo(new V3Response.DeleteRange(3, 1, List.of()));
     }
 
     @Test

@@ -96,12 +96,11 @@ public final class Completion {
 
     /** The whole script. */
     public String text(Shell shell) {
-        List<String> lines =
-                switch (shell) {
-                    case BASH -> new BashScript(this).lines();
-                    case ZSH -> new ZshScript(this).lines();
-                    case FISH -> new FishScript(this).lines();
-                };
+        List<String> lines = switch (shell) {
+            case BASH -> new BashScript(this).lines();
+            case ZSH -> new ZshScript(this).lines();
+            case FISH -> new FishScript(this).lines();
+        };
         return String.join("\n", lines) + "\n";
     }
 
@@ -131,13 +130,10 @@ public final class Completion {
         List<String> cases = new ArrayList<>();
         for (Place place : places) {
             for (Choice option : place.options()) {
-                String before =
-                        option.names().stream()
-                                .map(name -> "'" + place.path() + " " + name + "'")
-                                .collect(Collectors.joining("|"));
-                option.value()
-                        .ifPresent(value ->
-                                cases.add("        " + before + ") " + what.apply(value) + " ;;"));
+                String before = option.names().stream()
+                        .map(name -> "'" + place.path() + " " + name + "'")
+                        .collect(Collectors.joining("|"));
+                option.value().ifPresent(value -> cases.add("        " + before + ") " + what.apply(value) + " ;;"));
             }
         }
         return cases;
@@ -146,58 +142,48 @@ public final class Completion {
     private void collect(CommandLine line, String path) {
         CommandSpec spec = line.getCommandSpec();
         boolean isEtcdctl = path.equals(ETCDCTL) || path.startsWith(ETCDCTL + " ");
-        List<Choice> options =
-                spec.options().stream()
-                        .filter(option -> !option.hidden())
-                        .map(option -> choice(option, isEtcdctl))
-                        .toList();
-        Value operand =
-                spec.positionalParameters().stream()
-                        .findFirst()
-                        .map(positional -> value(positional, isEtcdctl))
-                        .orElseGet(Value.Nothing::new);
+        List<Choice> options = spec.options().stream()
+                .filter(option -> !option.hidden())
+                .map(option -> choice(option, isEtcdctl))
+                .toList();
+        Value operand = spec.positionalParameters().stream()
+                .findFirst()
+                .map(positional -> value(positional, isEtcdctl))
+                .orElseGet(Value.Nothing::new);
         Map<String, String> commands = new TreeMap<>();
         places.add(new Place(path, commands, options, operand));
-        line.getSubcommands()
-                .forEach((name, child) -> {
-                    commands.put(name, first(child.getCommandSpec().usageMessage().description()));
-                    collect(child, path.isEmpty() ? name : path + " " + name);
-                });
+        line.getSubcommands().forEach((name, child) -> {
+            commands.put(name, first(child.getCommandSpec().usageMessage().description()));
+            collect(child, path.isEmpty() ? name : path + " " + name);
+        });
     }
 
     private static Choice choice(OptionSpec option, boolean isEtcdctl) {
         return new Choice(
                 List.of(option.names()),
                 first(option.description()),
-                option.arity().max() == 0
-                        ? Optional.empty()
-                        : Optional.of(value(option, isEtcdctl)));
+                option.arity().max() == 0 ? Optional.empty() : Optional.of(value(option, isEtcdctl)));
     }
 
     private static Value value(ArgSpec argument, boolean isEtcdctl) {
         if (isEtcdctl || argument.paramLabel().equals(FILE_LABEL)) {
             return new Value.Files();
         }
-        Optional<Class<?>> choices =
-                Stream.concat(Stream.of(argument.type()), Arrays.stream(argument.auxiliaryTypes()))
-                        .filter(Class::isEnum)
-                        .findFirst();
+        Optional<Class<?>> choices = Stream.concat(Stream.of(argument.type()), Arrays.stream(argument.auxiliaryTypes()))
+                .filter(Class::isEnum)
+                .findFirst();
         if (choices.isPresent()) {
-            return new Value.OneOf(
-                    Arrays.stream(choices.get().getEnumConstants())
-                            .map(choice -> choice.toString().toLowerCase(Locale.ROOT))
-                            .toList());
+            return new Value.OneOf(Arrays.stream(choices.get().getEnumConstants())
+                    .map(choice -> choice.toString().toLowerCase(Locale.ROOT))
+                    .toList());
         }
-        boolean isCluster =
-                argument instanceof OptionSpec option
-                        ? Arrays.asList(option.names()).containsAll(CLUSTER_OPTIONS)
-                        : argument.paramLabel().equals(CLUSTER_LABEL);
+        boolean isCluster = argument instanceof OptionSpec option
+                ? Arrays.asList(option.names()).containsAll(CLUSTER_OPTIONS)
+                : argument.paramLabel().equals(CLUSTER_LABEL);
         if (isCluster) {
             return new Value.Clusters();
         }
-        return argument.paramLabel().equals(MEMBER_LABEL)
-                ? new Value.Members()
-                : new Value.Nothing();
+        return argument.paramLabel().equals(MEMBER_LABEL) ? new Value.Members() : new Value.Nothing();
     }
 
     private static String first(String[] description) {

@@ -14,12 +14,7 @@ record FishScript(Completion completion) {
     List<String> lines() {
         String program = completion.program();
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "# fish completion of "
-                        + program
-                        + "; try: "
-                        + program
-                        + " completion fish | source");
+        lines.add("# fish completion of " + program + "; try: " + program + " completion fish | source");
         lines.addAll(completion.names().fish(program));
         lines.addAll(path(program));
         lines.addAll(cluster(program));
@@ -27,11 +22,7 @@ record FishScript(Completion completion) {
         for (Place place : completion.places()) {
             place.commands()
                     .forEach((word, description) ->
-                            lines.add(
-                                    at(place)
-                                            + " -a "
-                                            + Quoting.fish(word)
-                                            + described(description)));
+                            lines.add(at(place) + " -a " + Quoting.fish(word) + described(description)));
             String operand = offer(place.operand());
             if (!operand.isEmpty()) {
                 lines.add(at(place) + operand);
@@ -80,10 +71,7 @@ record FishScript(Completion completion) {
     private String at(Place place) {
         String program = completion.program();
         String path = place.path().isEmpty() ? "" : " " + place.path();
-        return "complete -c "
-                + program
-                + " -n "
-                + Quoting.fish("__" + program + "_path '" + path + "'");
+        return "complete -c " + program + " -n " + Quoting.fish("__" + program + "_path '" + path + "'");
     }
 
     private static String described(Choice option) {

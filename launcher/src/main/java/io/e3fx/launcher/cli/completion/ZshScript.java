@@ -15,36 +15,27 @@ record ZshScript(Completion completion) {
         String program = completion.program();
         List<String> lines = new ArrayList<>();
         lines.add("#compdef " + program);
-        lines.add(
-                "# zsh completion of "
-                        + program
-                        + "; try: source <("
-                        + program
-                        + " completion zsh)");
+        lines.add("# zsh completion of " + program + "; try: source <(" + program + " completion zsh)");
         lines.addAll(completion.names().posix(program));
-        lines.addAll(
-                List.of(
-                        "_" + program + "() {",
-                        "    local at= before= word cluster=${E3FX_CLUSTER:-default} takes=",
-                        "    local -a choices options",
-                        "    for word in \"${(@)words[2,CURRENT-1]}\"; do",
-                        "        case $before in "
-                                + String.join("|", Completion.CLUSTER_OPTIONS)
-                                + ") cluster=$word ;; esac",
-                        "        [[ $word == --cluster=* ]] && cluster=${word#*=}",
-                        "        case \"${at:+$at }$word\" in"));
+        lines.addAll(List.of(
+                "_" + program + "() {",
+                "    local at= before= word cluster=${E3FX_CLUSTER:-default} takes=",
+                "    local -a choices options",
+                "    for word in \"${(@)words[2,CURRENT-1]}\"; do",
+                "        case $before in " + String.join("|", Completion.CLUSTER_OPTIONS) + ") cluster=$word ;; esac",
+                "        [[ $word == --cluster=* ]] && cluster=${word#*=}",
+                "        case \"${at:+$at }$word\" in"));
         lines.addAll(Completion.wrapped(completion.paths(), "            "));
-        lines.addAll(
-                List.of(
-                        "                at=${at:+$at }$word ;;",
-                        "        esac",
-                        "        before=$word",
-                        "    done",
-                        "    if [[ $PREFIX == --*=* ]]; then",
-                        "        before=${PREFIX%%=*}",
-                        "        compset -P '*='",
-                        "    fi",
-                        "    case $at in"));
+        lines.addAll(List.of(
+                "                at=${at:+$at }$word ;;",
+                "        esac",
+                "        before=$word",
+                "    done",
+                "    if [[ $PREFIX == --*=* ]]; then",
+                "        before=${PREFIX%%=*}",
+                "        compset -P '*='",
+                "    fi",
+                "    case $at in"));
         completion.places().forEach(place -> lines.addAll(place(place)));
         lines.add("    esac");
         lines.add("    case \"$at $before\" in");
@@ -98,9 +89,7 @@ record ZshScript(Completion completion) {
             case Value.Clusters() -> "takes=clusters";
             case Value.Members() -> "takes=members";
             case Value.OneOf(var words) ->
-                    "takes= choices=("
-                            + words.stream().map(Quoting::sh).collect(Collectors.joining(" "))
-                            + ")";
+                "takes= choices=(" + words.stream().map(Quoting::sh).collect(Collectors.joining(" ")) + ")";
         };
     }
 

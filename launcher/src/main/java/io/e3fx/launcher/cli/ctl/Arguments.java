@@ -39,11 +39,13 @@ final class Arguments {
             throw CtlException.arguments("value required");
         }
         if (bytes.length > MAX_VALUE_BYTES) {
-            throw CtlException.arguments(
-                    "value too long: members take " + MAX_VALUE_BYTES + " bytes at most");
+            throw CtlException.arguments("value too long: members take " + MAX_VALUE_BYTES + " bytes at most");
         }
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException e) {
             throw CtlException.arguments(
                     "value is no text in UTF-8, and the API could not give it back: encode it first, as base64 does");

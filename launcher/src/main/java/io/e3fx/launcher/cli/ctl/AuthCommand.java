@@ -25,7 +25,8 @@ final class AuthCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     AuthCommand(CtlCommand ctl) {
         this.ctl = ctl;

@@ -9,9 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code e3fx ctl backup}: refused with what to do instead, whatever its options. */
-@Command(
-        name = "backup",
-        description = "Not supported: stop a member and copy its whole data directory instead.")
+@Command(name = "backup", description = "Not supported: stop a member and copy its whole data directory instead.")
 final class BackupCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
@@ -36,8 +34,7 @@ final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return ctl.fail(
-                "backup is not supported: it copies etcd's files, and a member's are others here."
-                        + " Stop a member and copy its whole data directory instead.");
+        return ctl.fail("backup is not supported: it copies etcd's files, and a member's are others here."
+                + " Stop a member and copy its whole data directory instead.");
     }
 }

@@ -91,23 +91,20 @@ final class ClusterHealthCommand implements Callable<Integer> {
         for (URI url : member.clientUrls()) {
             Optional<Health> health = ask(session, member, url);
             if (health.isPresent()) {
-                String word =
-                        switch (health.get()) {
-                            case HEALTHY -> "healthy";
-                            case UNHEALTHY -> "unhealthy";
-                        };
+                String word = switch (health.get()) {
+                    case HEALTHY -> "healthy";
+                    case UNHEALTHY -> "unhealthy";
+                };
                 out.println(name + " is " + word + ": got " + word + " result from " + url);
                 return health.get() == Health.HEALTHY;
             }
         }
-        String urls =
-                member.clientUrls().stream().map(URI::toString).collect(Collectors.joining(" "));
+        String urls = member.clientUrls().stream().map(URI::toString).collect(Collectors.joining(" "));
         out.println(name + " is unreachable: [" + urls + "] are all unreachable");
         return false;
     }
 
-    private Optional<Health> ask(CtlSession session, Member member, URI url)
-            throws InterruptedException {
+    private Optional<Health> ask(CtlSession session, Member member, URI url) throws InterruptedException {
         String problem;
         try {
             return Optional.of(session.client().via(new Endpoint(url)).health().value());
@@ -118,13 +115,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
         }
         ctl.console()
                 .out()
-                .println(
-                        "failed to check the health of member "
-                                + member.id()
-                                + " on "
-                                + url
-                                + ": "
-                                + problem);
+                .println("failed to check the health of member " + member.id() + " on " + url + ": " + problem);
         return Optional.empty();
     }
 }

@@ -30,22 +30,16 @@ final class ConnectionOptions {
     @Option(
             names = {"-C", "--endpoints", "--endpoint", "--peers"},
             paramLabel = "URL[,URL]",
-            description =
-                    "The members to ask (default: $ETCDCTL_ENDPOINTS, else "
-                            + DEFAULT_ENDPOINTS
-                            + ").")
+            description = "The members to ask (default: $ETCDCTL_ENDPOINTS, else " + DEFAULT_ENDPOINTS + ").")
     private @Nullable String endpoints;
 
-    @Option(
-            names = "--no-sync",
-            description = "Ask only these, do not learn the other members first.")
+    @Option(names = "--no-sync", description = "Ask only these, do not learn the other members first.")
     private boolean noSync;
 
     @Option(
             names = {"-u", "--username"},
             paramLabel = "NAME[:PASSWORD]",
-            description =
-                    "Who asks; a missing password is asked for (default: $ETCDCTL_USERNAME, else nobody).")
+            description = "Who asks; a missing password is asked for (default: $ETCDCTL_USERNAME, else nobody).")
     private @Nullable String username;
 
     @Option(
@@ -85,9 +79,7 @@ final class ConnectionOptions {
                     "How long a request may take over all members; watches are exempt (default: ${DEFAULT-VALUE}).")
     private Duration totalTimeout = Duration.ofSeconds(5);
 
-    @Option(
-            names = "--debug",
-            description = "Show each request as a curl command, on standard error.")
+    @Option(names = "--debug", description = "Show each request as a curl command, on standard error.")
     private boolean debug;
 
     @Option(
@@ -147,13 +139,11 @@ final class ConnectionOptions {
     ClientOptions clientOptions(Console console) throws IOException {
         Duration limit = timeout.isPositive() ? timeout : NO_TIMEOUT;
         ClientOptions options =
-                ClientOptions.defaults()
-                        .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
-        TlsFiles files =
-                new TlsFiles(
-                        present(caFile, "ETCDCTL_CA_FILE").map(Path::of),
-                        present(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
-                        present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
+                ClientOptions.defaults().withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
+        TlsFiles files = new TlsFiles(
+                present(caFile, "ETCDCTL_CA_FILE").map(Path::of),
+                present(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
+                present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
         if (!files.equals(TlsFiles.none())) {
             options = options.withTls(files.context());
         }
@@ -162,8 +152,8 @@ final class ConnectionOptions {
             options = options.withCredentials(credentials(user.get(), "Password: ", console));
         }
         return debug
-                ? options.withListener((method, url, body) ->
-                        console.err().println(DebugCurlLine.of(method, url, body)))
+                ? options.withListener(
+                        (method, url, body) -> console.err().println(DebugCurlLine.of(method, url, body)))
                 : options;
     }
 

@@ -60,10 +60,7 @@ public final class Ctl {
     private static CommandLine directory(CtlCommand ctl, DirectoryCommand.Kind kind) {
         CommandLine line = new CommandLine(new DirectoryCommand(ctl, kind));
         line.getCommandSpec().name(kind.commandName());
-        line.getCommandSpec()
-                .usageMessage()
-                .description(kind.description())
-                .footer("", "Examples:", kind.example());
+        line.getCommandSpec().usageMessage().description(kind.description()).footer("", "Examples:", kind.example());
         return line;
     }
 }

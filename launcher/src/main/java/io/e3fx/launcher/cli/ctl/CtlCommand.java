@@ -51,15 +51,13 @@ final class CtlCommand implements Callable<Integer> {
     /** The work of a command with a connection; it returns the exit status. */
     @FunctionalInterface
     interface Work {
-        int run(CtlSession session)
-                throws EtcdException, CtlException, IOException, InterruptedException;
+        int run(CtlSession session) throws EtcdException, CtlException, IOException, InterruptedException;
     }
 
     /** The same about the user or role with this name. */
     @FunctionalInterface
     interface NamedWork {
-        int run(CtlSession session, String name)
-                throws EtcdException, CtlException, IOException, InterruptedException;
+        int run(CtlSession session, String name) throws EtcdException, CtlException, IOException, InterruptedException;
     }
 
     /** How a command tells what went wrong, and what it then ends with. */
@@ -77,9 +75,11 @@ final class CtlCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
-    @Mixin private final ConnectionOptions connection;
+    @Mixin
+    private final ConnectionOptions connection;
 
     @Option(
             names = {"-o", "--output"},
@@ -131,9 +131,7 @@ final class CtlCommand implements Callable<Integer> {
 
     /** The same for the user or role with this name; {@code problem} says that it needs exactly one word. */
     int named(List<String> words, String problem, NamedWork work) throws InterruptedException {
-        return words.size() == 1
-                ? cluster(session -> work.run(session, words.getFirst()))
-                : refuse(problem);
+        return words.size() == 1 ? cluster(session -> work.run(session, words.getFirst())) : refuse(problem);
     }
 
     /** Says what a command about users or roles has done. */
@@ -226,8 +224,7 @@ final class CtlCommand implements Callable<Integer> {
                     console.err().println("Try: " + commandName() + " --help");
                     yield CtlExitCode.BAD_ARGUMENTS;
                 }
-                case DEADLINE ->
-                        manner == Manner.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
+                case DEADLINE -> manner == Manner.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
             };
         } catch (IOException e) {
             console.err().println("Error:  " + e.getMessage());
@@ -250,10 +247,9 @@ final class CtlCommand implements Callable<Integer> {
     private int nothingPublished(List<Endpoint> given) {
         console.err().println("etcd cluster has no published client endpoints.");
         console.err()
-                .println(
-                        "Try '--no-sync' if you want to access non-published client endpoints("
-                                + joined(given, ",")
-                                + ").");
+                .println("Try '--no-sync' if you want to access non-published client endpoints("
+                        + joined(given, ",")
+                        + ").");
         console.err().println("Error:  client: no endpoints available");
         return CtlExitCode.SERVER_ERROR;
     }

@@ -13,17 +13,14 @@ import java.util.stream.IntStream;
 /** Failures in etcdctl's words. */
 final class CtlErrors {
 
-    private static final String UNAVAILABLE =
-            "client: etcd cluster is unavailable or misconfigured; ";
+    private static final String UNAVAILABLE = "client: etcd cluster is unavailable or misconfigured; ";
 
     private CtlErrors() {}
 
     /** The whole message on standard error about a failed request for a key. */
     static String whole(EtcdException e) {
         String details =
-                e instanceof UnavailableException unavailable
-                        ? "\n" + numbered(unavailable.attempts(), "") + "\n"
-                        : "";
+                e instanceof UnavailableException unavailable ? "\n" + numbered(unavailable.attempts(), "") + "\n" : "";
         return "Error:  " + summary(e) + "\n" + details + advice(e);
     }
 
@@ -32,19 +29,18 @@ final class CtlErrors {
         return switch (e) {
             case RefusedException refused -> refused.error().toString();
             case UnexpectedReplyException _ ->
-                    "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
+                "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
             case UnavailableException unavailable ->
-                    UNAVAILABLE + numbered(unavailable.attempts(), "; ").stripTrailing();
+                UNAVAILABLE + numbered(unavailable.attempts(), "; ").stripTrailing();
             case OutcomeUnknownException unknown ->
-                    UNAVAILABLE + numbered(List.of(unknown.attempt()), "; ").stripTrailing();
+                UNAVAILABLE + numbered(List.of(unknown.attempt()), "; ").stripTrailing();
         };
     }
 
     /** Whether no member could be connected to. */
     static boolean isConnection(EtcdException e) {
         return e instanceof UnavailableException unavailable
-                && unavailable.attempts().stream()
-                        .allMatch(a -> a.kind() == Attempt.Kind.NOT_CONNECTED);
+                && unavailable.attempts().stream().allMatch(a -> a.kind() == Attempt.Kind.NOT_CONNECTED);
     }
 
     /** Why the last member that was asked did not answer, without saying that it was asked. */
@@ -59,10 +55,8 @@ final class CtlErrors {
         if (e instanceof OutcomeUnknownException) {
             return "It may have been done all the same: look before you repeat it.\n";
         }
-        boolean isTrustMissing =
-                e instanceof UnavailableException unavailable
-                        && unavailable.attempts().stream()
-                                .anyMatch(a -> a.kind() == Attempt.Kind.NOT_TRUSTED);
+        boolean isTrustMissing = e instanceof UnavailableException unavailable
+                && unavailable.attempts().stream().anyMatch(a -> a.kind() == Attempt.Kind.NOT_TRUSTED);
         return isTrustMissing
                 ? "Say with --ca-file whom to trust, and with --cert-file and --key-file who asks, if members want to know.\n"
                 : "";
@@ -79,15 +73,13 @@ final class CtlErrors {
             case FAULT, NO_QUORUM -> fault(attempt);
             case TIMED_OUT -> "client: endpoint " + attempt.endpoint() + " exceeded header timeout";
             case NOT_CONNECTED ->
-                    switch (attempt.problem()) {
-                        case "connection refused" ->
-                                "dial tcp "
-                                        + attempt.endpoint().authority()
-                                        + ": connect: connection refused";
-                        case "host name not found" ->
-                                "dial tcp: lookup " + attempt.endpoint().host() + ": no such host";
-                        default -> attempt.toString();
-                    };
+                switch (attempt.problem()) {
+                    case "connection refused" ->
+                        "dial tcp " + attempt.endpoint().authority() + ": connect: connection refused";
+                    case "host name not found" ->
+                        "dial tcp: lookup " + attempt.endpoint().host() + ": no such host";
+                    default -> attempt.toString();
+                };
             case BROKEN, NOT_TRUSTED, OTHER_CLUSTER -> attempt.toString();
         };
     }

@@ -42,10 +42,7 @@ final class CtlLsCommand implements Callable<Integer> {
             description = "Read through consensus.")
     private boolean quorum;
 
-    @Parameters(
-            paramLabel = "[KEY]",
-            hideParamSyntax = true,
-            description = "The directory (default: /).")
+    @Parameters(paramLabel = "[KEY]", hideParamSyntax = true, description = "The directory (default: /).")
     private List<String> arguments = new ArrayList<>();
 
     CtlLsCommand(CtlCommand ctl) {
@@ -66,10 +63,8 @@ final class CtlLsCommand implements Callable<Integer> {
                 options.add(ReadOption.QUORUM);
             }
             String key = arguments.isEmpty() ? "/" : arguments.getFirst();
-            Reply<KeyNode> reply =
-                    session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
-            ctl.output()
-                    .listing(reply, slash ? Output.Slash.BEHIND_DIRECTORIES : Output.Slash.NONE);
+            Reply<KeyNode> reply = session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            ctl.output().listing(reply, slash ? Output.Slash.BEHIND_DIRECTORIES : Output.Slash.NONE);
             return CtlExitCode.OK;
         });
     }

@@ -33,7 +33,8 @@ final class CtlMemberCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     CtlMemberCommand(CtlCommand ctl) {
         this.ctl = ctl;
@@ -46,8 +47,7 @@ final class CtlMemberCommand implements Callable<Integer> {
     }
 
     @Command(name = "list", description = "List the members and say which one leads.")
-    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
-            throws InterruptedException {
+    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         if (!Arguments.list(arguments).isEmpty()) {
             return ctl.refuse("No arguments accepted");
         }
@@ -82,9 +82,9 @@ final class CtlMemberCommand implements Callable<Integer> {
                             paramLabel = "NAME PEERURL",
                             hideParamSyntax = true,
                             arity = "0..*",
-                            description =
-                                    "The new member's name, and where the others will reach it.")
-                    @Nullable List<String> arguments)
+                            description = "The new member's name, and where the others will reach it.")
+                    @Nullable
+                    List<String> arguments)
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 2) {
@@ -111,9 +111,9 @@ final class CtlMemberCommand implements Callable<Integer> {
                             paramLabel = "ID PEERURL[,PEERURL]",
                             hideParamSyntax = true,
                             arity = "0..*",
-                            description =
-                                    "The member's ID as 'member list' shows it, and its new URLs.")
-                    @Nullable List<String> arguments)
+                            description = "The member's ID as 'member list' shows it, and its new URLs.")
+                    @Nullable
+                    List<String> arguments)
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 2) {
@@ -136,7 +136,8 @@ final class CtlMemberCommand implements Callable<Integer> {
                             hideParamSyntax = true,
                             arity = "0..*",
                             description = "The member's ID as 'member list' shows it.")
-                    @Nullable List<String> arguments)
+                    @Nullable
+                    List<String> arguments)
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 1) {
@@ -153,11 +154,7 @@ final class CtlMemberCommand implements Callable<Integer> {
             } catch (EtcdException e) {
                 ctl.console()
                         .err()
-                        .println(
-                                "Received an error trying to remove member "
-                                        + id
-                                        + ": "
-                                        + CtlErrors.summary(e));
+                        .println("Received an error trying to remove member " + id + ": " + CtlErrors.summary(e));
                 ctl.console().err().print(CtlErrors.advice(e));
                 return CtlExitCode.FAILED;
             }
@@ -170,10 +167,7 @@ final class CtlMemberCommand implements Callable<Integer> {
         PrintStream err = ctl.console().err();
         for (Member member : members) {
             if (member.name().equals(id)) {
-                err.println(
-                        "Found a member named "
-                                + id
-                                + "; if this is correct, please use its ID, eg:");
+                err.println("Found a member named " + id + "; if this is correct, please use its ID, eg:");
                 err.println("\te3fx ctl member remove " + member.id());
             }
         }

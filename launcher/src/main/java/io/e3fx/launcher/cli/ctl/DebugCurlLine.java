@@ -9,9 +9,8 @@ final class DebugCurlLine {
     private DebugCurlLine() {}
 
     static String of(String method, URI url, Optional<String> body) {
-        String data =
-                body.map(text -> " -d \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"")
-                        .orElse("");
+        String data = body.map(text -> " -d \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"")
+                .orElse("");
         return "cURL Command: curl -X " + method + " " + url + data;
     }
 }

@@ -52,7 +52,8 @@ final class DirectoryCommand implements Callable<Integer> {
     private final CtlCommand ctl;
     private final Kind kind;
 
-    @Mixin private TtlOption time = new TtlOption();
+    @Mixin
+    private TtlOption time = new TtlOption();
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The directory.")
     private List<String> arguments = new ArrayList<>();
@@ -66,14 +67,11 @@ final class DirectoryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         return ctl.keys(session -> {
             String key = Arguments.key(arguments);
-            ctl.output()
-                    .changedDirectory(
-                            session.ask(client ->
-                                    switch (kind) {
-                                        case MKDIR -> client.mkdir(key, time.ttl());
-                                        case SETDIR -> client.setDirectory(key, time.ttl());
-                                        case UPDATEDIR -> client.updateDirectory(key, time.ttl());
-                                    }));
+            ctl.output().changedDirectory(session.ask(client -> switch (kind) {
+                case MKDIR -> client.mkdir(key, time.ttl());
+                case SETDIR -> client.setDirectory(key, time.ttl());
+                case UPDATEDIR -> client.updateDirectory(key, time.ttl());
+            }));
             return CtlExitCode.OK;
         });
     }

@@ -36,7 +36,8 @@ final class ExecWatchCommand implements Callable<Integer> {
     private final CtlCommand ctl;
     private final Semaphore places = new Semaphore(MAX_RUNNING);
 
-    @Mixin private WatchOptions options = new WatchOptions();
+    @Mixin
+    private WatchOptions options = new WatchOptions();
 
     @Parameters(
             paramLabel = "KEY -- PROGRAM [ARGUMENT...]",
@@ -61,9 +62,7 @@ final class ExecWatchCommand implements Callable<Integer> {
                     Event event = session.client().await(next).value();
                     next = next.from(event.node().modifiedIndex() + 1);
                     if (event.node().isDirectory()) {
-                        ctl.console()
-                                .err()
-                                .println("Ignored dir " + Output.key(event.node()) + " change");
+                        ctl.console().err().println("Ignored dir " + Output.key(event.node()) + " change");
                     } else {
                         run(program, event);
                     }
@@ -80,18 +79,15 @@ final class ExecWatchCommand implements Callable<Integer> {
         places.acquire();
         try {
             builder.environment()
-                    .putAll(
-                            Map.of(
-                                    "ETCD_WATCH_ACTION", event.action().wireName(),
-                                    "ETCD_WATCH_MODIFIED_INDEX",
-                                            Long.toString(node.modifiedIndex()),
-                                    "ETCD_WATCH_KEY", node.key(),
-                                    "ETCD_WATCH_VALUE", node.value().orElse("")));
+                    .putAll(Map.of(
+                            "ETCD_WATCH_ACTION", event.action().wireName(),
+                            "ETCD_WATCH_MODIFIED_INDEX", Long.toString(node.modifiedIndex()),
+                            "ETCD_WATCH_KEY", node.key(),
+                            "ETCD_WATCH_VALUE", node.value().orElse("")));
             Process process = ctl.console().start(builder);
             var _ = process.onExit().thenRun(places::release);
         } catch (IOException e) {
-            throw CtlException.arguments(
-                    "cannot run '" + program.getFirst() + "': " + e.getMessage());
+            throw CtlException.arguments("cannot run '" + program.getFirst() + "': " + e.getMessage());
         } catch (IllegalArgumentException e) {
             // A zero byte in the value: no program can be given that.
             places.release();

@@ -14,12 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = "Print the value of a key.",
-        footer = {
-            "",
-            "Examples:",
-            "  e3fx ctl get /greeting",
-            "  e3fx ctl -o extended get --quorum /greeting"
-        })
+        footer = {"", "Examples:", "  e3fx ctl get /greeting", "  e3fx ctl -o extended get --quorum /greeting"})
 final class GetCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
@@ -50,8 +45,7 @@ final class GetCommand implements Callable<Integer> {
             if (quorum) {
                 options.add(ReadOption.QUORUM);
             }
-            Reply<KeyNode> reply =
-                    session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            Reply<KeyNode> reply = session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
             if (reply.value().isDirectory()) {
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;

@@ -145,8 +145,7 @@ final class GoArguments {
         if (FALSE.contains(value)) {
             return false;
         }
-        throw new ParameterException(
-                command, "invalid boolean value \"" + value + "\" for -" + name + ": parse error");
+        throw new ParameterException(command, "invalid boolean value \"" + value + "\" for -" + name + ": parse error");
     }
 
     private ParameterException unknown(String name) {
@@ -155,8 +154,7 @@ final class GoArguments {
         for (CommandLine up = command.getParent(); up != null; up = up.getParent()) {
             if (up.getCommandSpec().optionsMap().containsKey(spelled)) {
                 String place = up.getCommandSpec().qualifiedName() + " " + spelled;
-                return new ParameterException(
-                        command, problem + "; it stands before the command: " + place);
+                return new ParameterException(command, problem + "; it stands before the command: " + place);
             }
         }
         return new ParameterException(command, problem);

@@ -24,8 +24,7 @@ public final class GoTypes {
             boolean isNegative = text.startsWith("-");
             String digits = isNegative || text.startsWith("+") ? text.substring(1) : text;
             int base = 10;
-            String prefix =
-                    digits.substring(0, Math.min(2, digits.length())).toLowerCase(Locale.ROOT);
+            String prefix = digits.substring(0, Math.min(2, digits.length())).toLowerCase(Locale.ROOT);
             if (BASES.containsKey(prefix)) {
                 base = BASES.getOrDefault(prefix, base);
                 digits = digits.substring(2);
@@ -47,18 +46,16 @@ public final class GoTypes {
     /** Such as {@code 5s}, {@code 1m30s}, {@code 0.5s} or {@code 0}. */
     public static final class Time implements ITypeConverter<Duration> {
 
-        private static final Pattern PART =
-                Pattern.compile("([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)");
-        private static final Map<String, Long> NANOS =
-                Map.of(
-                        "ns", 1L,
-                        "us", 1_000L,
-                        "µs", 1_000L,
-                        "μs", 1_000L,
-                        "ms", 1_000_000L,
-                        "s", 1_000_000_000L,
-                        "m", 60_000_000_000L,
-                        "h", 3_600_000_000_000L);
+        private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)");
+        private static final Map<String, Long> NANOS = Map.of(
+                "ns", 1L,
+                "us", 1_000L,
+                "µs", 1_000L,
+                "μs", 1_000L,
+                "ms", 1_000_000L,
+                "s", 1_000_000_000L,
+                "m", 60_000_000_000L,
+                "h", 3_600_000_000_000L);
 
         @Override
         public Duration convert(String text) {
@@ -72,12 +69,8 @@ public final class GoTypes {
             int end = 0;
             while (part.find() && part.start() == end) {
                 end = part.end();
-                nanos =
-                        nanos.add(
-                                new BigDecimal(part.group(1))
-                                        .multiply(
-                                                BigDecimal.valueOf(
-                                                        NANOS.getOrDefault(part.group(2), 0L))));
+                nanos = nanos.add(new BigDecimal(part.group(1))
+                        .multiply(BigDecimal.valueOf(NANOS.getOrDefault(part.group(2), 0L))));
             }
             try {
                 if (end == 0 || end != rest.length()) {
@@ -86,8 +79,7 @@ public final class GoTypes {
                 Duration duration = Duration.ofNanos(nanos.toBigInteger().longValueExact());
                 return isNegative ? duration.negated() : duration;
             } catch (ArithmeticException e) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not a duration such as 5s or 1m30s");
+                throw new TypeConversionException("'" + text + "' is not a duration such as 5s or 1m30s");
             }
         }
     }

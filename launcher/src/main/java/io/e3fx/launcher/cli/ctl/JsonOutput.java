@@ -50,8 +50,8 @@ final class JsonOutput {
         json.append(",\"createdIndex\":").append(node.createdIndex());
         json.append(",\"modifiedIndex\":").append(node.modifiedIndex());
         node.expiration()
-                .ifPresent(
-                        time -> json.append(",\"expiration\":\"").append(time(time)).append('"'));
+                .ifPresent(time ->
+                        json.append(",\"expiration\":\"").append(time(time)).append('"'));
         node.ttl()
                 .filter(ttl -> !ttl.isZero())
                 .ifPresent(ttl -> json.append(",\"ttl\":").append(ttl.toSeconds()));

@@ -15,27 +15,18 @@ import picocli.CommandLine.Parameters;
             "Create a key; it is an error if there is anything of that name.",
             "Without VALUE it is all of standard input."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  e3fx ctl mk /locks/job me",
-            "  e3fx ctl mk --in-order /queue task"
-        })
+        footer = {"", "Examples:", "  e3fx ctl mk /locks/job me", "  e3fx ctl mk --in-order /queue task"})
 final class MkCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Option(
-            names = "--in-order",
-            description = "KEY is a directory; the new key in it has the next index as its name.")
+    @Option(names = "--in-order", description = "KEY is a directory; the new key in it has the next index as its name.")
     private boolean inOrder;
 
-    @Mixin private TtlOption time = new TtlOption();
+    @Mixin
+    private TtlOption time = new TtlOption();
 
-    @Parameters(
-            paramLabel = "KEY [VALUE]",
-            hideParamSyntax = true,
-            description = "The key and its value.")
+    @Parameters(paramLabel = "KEY [VALUE]", hideParamSyntax = true, description = "The key and its value.")
     private List<String> arguments = new ArrayList<>();
 
     MkCommand(CtlCommand ctl) {
@@ -48,11 +39,9 @@ final class MkCommand implements Callable<Integer> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
             ctl.output()
-                    .changed(
-                            session.ask(client ->
-                                    inOrder
-                                            ? client.createInOrder(key, value, time.ttl())
-                                            : client.create(key, value, time.ttl())));
+                    .changed(session.ask(client -> inOrder
+                            ? client.createInOrder(key, value, time.ttl())
+                            : client.create(key, value, time.ttl())));
             return CtlExitCode.OK;
         });
     }

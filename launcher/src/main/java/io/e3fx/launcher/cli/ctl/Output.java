@@ -61,10 +61,7 @@ record Output(Console console, String format) {
             return;
         }
         PrintStream out =
-                new PrintStream(
-                        new BufferedOutputStream(console.out(), BUFFER_BYTES),
-                        false,
-                        StandardCharsets.UTF_8);
+                new PrintStream(new BufferedOutputStream(console.out(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
         KeyNode root = reply.value();
         Deque<KeyNode> next = new ArrayDeque<>();
         if (root.isDirectory()) {
@@ -119,7 +116,9 @@ record Output(Console console, String format) {
         if (event.prevNode().isPresent()) {
             text.append("PrevNode.Value: ").append(prevValue(event)).append('\n');
         }
-        text.append("TTL: ").append(node.ttl().map(t -> t.toSeconds()).orElse(0L)).append('\n');
+        text.append("TTL: ")
+                .append(node.ttl().map(t -> t.toSeconds()).orElse(0L))
+                .append('\n');
         text.append("Index: ").append(reply.etcdIndex().orElse(0)).append('\n');
         if (event.action() != Action.DELETE) {
             text.append('\n').append(node.value().orElse("")).append('\n');

@@ -15,8 +15,7 @@ final class PeerUrls {
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
 
     /** Host and port, which {@link URI} does not tell for names with an underscore. */
-    private static final Pattern HOST_AND_PORT =
-            Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]+):[0-9]{1,5}");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]+):[0-9]{1,5}");
 
     private PeerUrls() {}
 
@@ -43,8 +42,7 @@ final class PeerUrls {
         if (!HOST_AND_PORT
                 .matcher(Objects.requireNonNullElse(url.getRawAuthority(), ""))
                 .matches()) {
-            throw CtlException.arguments(
-                    "URL address does not have the form \"host:port\": " + text);
+            throw CtlException.arguments("URL address does not have the form \"host:port\": " + text);
         }
         if (!url.getRawPath().isEmpty()) {
             throw CtlException.arguments("URL must not contain a path: " + text);

@@ -37,10 +37,7 @@ final class RmCommand implements Callable<Integer> {
             description = "Also a directory, with all below it.")
     private boolean recursive;
 
-    @Option(
-            names = "--with-value",
-            paramLabel = "VALUE",
-            description = "Only if it has this value.")
+    @Option(names = "--with-value", paramLabel = "VALUE", description = "Only if it has this value.")
     private @Nullable String prevValue;
 
     @Option(

@@ -55,8 +55,7 @@ final class RoleCommand implements Callable<Integer> {
             }
             String canonical = canonical(path);
             if (!canonical.equals(path)) {
-                throw CtlException.arguments(
-                        "Not canonical path; please use `--path=" + canonical + "`");
+                throw CtlException.arguments("Not canonical path; please use `--path=" + canonical + "`");
             }
             return path;
         }
@@ -73,8 +72,7 @@ final class RoleCommand implements Callable<Integer> {
                 given.add(Access.READ_WRITE);
             }
             if (given.size() != 1) {
-                throw CtlException.arguments(
-                        "Please specify exactly one of --read, --write or --readwrite");
+                throw CtlException.arguments("Please specify exactly one of --read, --write or --readwrite");
             }
             return given.getFirst();
         }
@@ -107,7 +105,8 @@ final class RoleCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     RoleCommand(CtlCommand ctl) {
         this.ctl = ctl;
@@ -121,35 +120,30 @@ final class RoleCommand implements Callable<Integer> {
 
     @Command(name = "add", description = "Add a role that allows nothing.")
     int add(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    if (exists(session, name)) {
-                        return ctl.fail("Role " + name + " already exists");
-                    }
-                    session.ask(client -> client.auth().createRole(name));
-                    return ctl.done("Role " + name + " created");
-                });
+        return withName(argument, (session, name) -> {
+            if (exists(session, name)) {
+                return ctl.fail("Role " + name + " already exists");
+            }
+            session.ask(client -> client.auth().createRole(name));
+            return ctl.done("Role " + name + " created");
+        });
     }
 
     @Command(name = "get", description = "Show what a role allows.")
     int get(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    AuthRole role = session.ask(client -> client.auth().role(name)).value();
-                    ctl.done("Role: " + role.name());
-                    ctl.done("KV Read:");
-                    role.read().forEach(path -> ctl.done("\t" + path));
-                    ctl.done("KV Write:");
-                    role.write().forEach(path -> ctl.done("\t" + path));
-                    return CtlExitCode.OK;
-                });
+        return withName(argument, (session, name) -> {
+            AuthRole role = session.ask(client -> client.auth().role(name)).value();
+            ctl.done("Role: " + role.name());
+            ctl.done("KV Read:");
+            role.read().forEach(path -> ctl.done("\t" + path));
+            ctl.done("KV Write:");
+            role.write().forEach(path -> ctl.done("\t" + path));
+            return CtlExitCode.OK;
+        });
     }
 
     @Command(name = "list", description = "List all roles.")
-    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
-            throws InterruptedException {
+    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         if (!Arguments.list(arguments).isEmpty()) {
             return ctl.refuse("No arguments accepted");
         }
@@ -163,28 +157,23 @@ final class RoleCommand implements Callable<Integer> {
 
     @Command(name = "remove", description = "Remove a role; users keep its name.")
     int remove(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    session.ask(client -> client.auth().removeRole(name));
-                    return ctl.done("Role " + name + " removed");
-                });
+        return withName(argument, (session, name) -> {
+            session.ask(client -> client.auth().removeRole(name));
+            return ctl.done("Role " + name + " removed");
+        });
     }
 
     @Command(name = "grant", description = "Allow a role more.")
-    int grant(@Mixin Permission permission, @Mixin NameArgument argument)
-            throws InterruptedException {
+    int grant(@Mixin Permission permission, @Mixin NameArgument argument) throws InterruptedException {
         return change(permission, argument, AuthClient::grant);
     }
 
     @Command(name = "revoke", description = "Allow a role less.")
-    int revoke(@Mixin Permission permission, @Mixin NameArgument argument)
-            throws InterruptedException {
+    int revoke(@Mixin Permission permission, @Mixin NameArgument argument) throws InterruptedException {
         return change(permission, argument, AuthClient::revoke);
     }
 
-    private int change(Permission permission, NameArgument argument, Change change)
-            throws InterruptedException {
+    private int change(Permission permission, NameArgument argument, Change change) throws InterruptedException {
         String path;
         Access access;
         try {
@@ -193,17 +182,14 @@ final class RoleCommand implements Callable<Integer> {
         } catch (CtlException e) {
             return ctl.refuse(e.problem());
         }
-        return withName(
-                argument,
-                (session, name) -> {
-                    session.ask(client -> change.of(client.auth(), name, access, List.of(path)));
-                    return ctl.done("Role " + name + " updated");
-                });
+        return withName(argument, (session, name) -> {
+            session.ask(client -> change.of(client.auth(), name, access, List.of(path)));
+            return ctl.done("Role " + name + " updated");
+        });
     }
 
     /** As etcdctl: whatever the answer is, it only counts when there is such a role. */
-    private static boolean exists(CtlSession session, String name)
-            throws CtlException, InterruptedException {
+    private static boolean exists(CtlSession session, String name) throws CtlException, InterruptedException {
         try {
             session.ask(client -> client.auth().role(name));
             return true;
@@ -212,8 +198,7 @@ final class RoleCommand implements Callable<Integer> {
         }
     }
 
-    private int withName(NameArgument argument, CtlCommand.NamedWork work)
-            throws InterruptedException {
+    private int withName(NameArgument argument, CtlCommand.NamedWork work) throws InterruptedException {
         return ctl.named(argument.words(), "Please provide a role name", work);
     }
 }

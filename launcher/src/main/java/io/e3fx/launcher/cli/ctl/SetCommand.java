@@ -28,12 +28,10 @@ final class SetCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Mixin private TtlOption time = new TtlOption();
+    @Mixin
+    private TtlOption time = new TtlOption();
 
-    @Option(
-            names = "--swap-with-value",
-            paramLabel = "VALUE",
-            description = "Only if it has this value.")
+    @Option(names = "--swap-with-value", paramLabel = "VALUE", description = "Only if it has this value.")
     private @Nullable String prevValue;
 
     @Option(
@@ -43,10 +41,7 @@ final class SetCommand implements Callable<Integer> {
             description = "Only if it has this modifiedIndex.")
     private long prevIndex;
 
-    @Parameters(
-            paramLabel = "KEY [VALUE]",
-            hideParamSyntax = true,
-            description = "The key and its new value.")
+    @Parameters(paramLabel = "KEY [VALUE]", hideParamSyntax = true, description = "The key and its new value.")
     private List<String> arguments = new ArrayList<>();
 
     SetCommand(CtlCommand ctl) {
@@ -60,12 +55,9 @@ final class SetCommand implements Callable<Integer> {
             String value = Arguments.value(arguments, ctl.console().in());
             Optional<Condition> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output()
-                    .changed(
-                            session.ask(client ->
-                                    condition.isPresent()
-                                            ? client.compareAndSwap(
-                                                    key, value, condition.get(), time.ttl())
-                                            : client.set(key, value, time.ttl())));
+                    .changed(session.ask(client -> condition.isPresent()
+                            ? client.compareAndSwap(key, value, condition.get(), time.ttl())
+                            : client.set(key, value, time.ttl())));
             return CtlExitCode.OK;
         });
     }

@@ -13,11 +13,10 @@ final class UntilInterrupted implements AutoCloseable {
 
     UntilInterrupted(Console console) {
         this.console = console;
-        this.hook =
-                new Thread(() -> {
-                    console.out().flush();
-                    Runtime.getRuntime().halt(CtlExitCode.OK);
-                });
+        this.hook = new Thread(() -> {
+            console.out().flush();
+            Runtime.getRuntime().halt(CtlExitCode.OK);
+        });
         if (console.isOfProcess()) {
             Runtime.getRuntime().addShutdownHook(hook);
         }

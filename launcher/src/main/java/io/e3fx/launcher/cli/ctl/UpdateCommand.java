@@ -19,12 +19,10 @@ final class UpdateCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Mixin private TtlOption time = new TtlOption();
+    @Mixin
+    private TtlOption time = new TtlOption();
 
-    @Parameters(
-            paramLabel = "KEY [VALUE]",
-            hideParamSyntax = true,
-            description = "The key and its new value.")
+    @Parameters(paramLabel = "KEY [VALUE]", hideParamSyntax = true, description = "The key and its new value.")
     private List<String> arguments = new ArrayList<>();
 
     UpdateCommand(CtlCommand ctl) {

@@ -43,13 +43,13 @@ final class UserCommand implements Callable<Integer> {
     /** A change of a user's roles. */
     @FunctionalInterface
     private interface Change {
-        Reply<User> of(AuthClient auth, String name, List<String> roles)
-                throws EtcdException, InterruptedException;
+        Reply<User> of(AuthClient auth, String name, List<String> roles) throws EtcdException, InterruptedException;
     }
 
     private final CtlCommand ctl;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     UserCommand(CtlCommand ctl) {
         this.ctl = ctl;
@@ -73,40 +73,31 @@ final class UserCommand implements Callable<Integer> {
                             hideParamSyntax = true,
                             arity = "0..*",
                             description = "The user.")
-                    @Nullable List<String> arguments)
+                    @Nullable
+                    List<String> arguments)
             throws InterruptedException {
-        return ctl.named(
-                Arguments.list(arguments),
-                NO_NAME,
-                (session, text) -> {
-                    if (text.isEmpty() || text.startsWith(":")) {
-                        throw CtlException.arguments("the name of a user is not empty");
-                    }
-                    Credentials user =
-                            ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
-                    session.ask(client -> client.auth().putUser(user.user(), user.password()));
-                    return ctl.done("User " + user.user() + " created");
-                });
+        return ctl.named(Arguments.list(arguments), NO_NAME, (session, text) -> {
+            if (text.isEmpty() || text.startsWith(":")) {
+                throw CtlException.arguments("the name of a user is not empty");
+            }
+            Credentials user = ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
+            session.ask(client -> client.auth().putUser(user.user(), user.password()));
+            return ctl.done("User " + user.user() + " created");
+        });
     }
 
     @Command(name = "get", description = "Show the roles of a user.")
     int get(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    User user = session.ask(client -> client.auth().user(name)).value();
-                    ctl.done("User: " + user.name());
-                    // One more space for each role, as etcdctl prints it.
-                    return ctl.done(
-                            "Roles: "
-                                    + " ".repeat(user.roles().size())
-                                    + String.join(" ", user.roles()));
-                });
+        return withName(argument, (session, name) -> {
+            User user = session.ask(client -> client.auth().user(name)).value();
+            ctl.done("User: " + user.name());
+            // One more space for each role, as etcdctl prints it.
+            return ctl.done("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
+        });
     }
 
     @Command(name = "list", description = "List all users.")
-    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
-            throws InterruptedException {
+    int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         if (!Arguments.list(arguments).isEmpty()) {
             return ctl.refuse("No arguments accepted");
         }
@@ -120,12 +111,10 @@ final class UserCommand implements Callable<Integer> {
 
     @Command(name = "remove", description = "Remove a user.")
     int remove(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    session.ask(client -> client.auth().removeUser(name));
-                    return ctl.done("User " + name + " removed");
-                });
+        return withName(argument, (session, name) -> {
+            session.ask(client -> client.auth().removeUser(name));
+            return ctl.done("User " + name + " removed");
+        });
     }
 
     @Command(name = "grant", description = "Give a user roles.")
@@ -140,34 +129,28 @@ final class UserCommand implements Callable<Integer> {
 
     @Command(name = "passwd", description = "Change the password of a user; it is asked for.")
     int passwd(@Mixin NameArgument argument) throws InterruptedException {
-        return withName(
-                argument,
-                (session, name) -> {
-                    String password = ctl.console().readPassword(NEW_PASSWORD);
-                    if (session.ask(client -> client.auth().users()).value().stream()
-                            .noneMatch(user -> user.name().equals(name))) {
-                        return ctl.fail("auth: User " + name + " does not exist.");
-                    }
-                    session.ask(client -> client.auth().putUser(name, password));
-                    return ctl.done("Password updated");
-                });
+        return withName(argument, (session, name) -> {
+            String password = ctl.console().readPassword(NEW_PASSWORD);
+            if (session.ask(client -> client.auth().users()).value().stream()
+                    .noneMatch(user -> user.name().equals(name))) {
+                return ctl.fail("auth: User " + name + " does not exist.");
+            }
+            session.ask(client -> client.auth().putUser(name, password));
+            return ctl.done("Password updated");
+        });
     }
 
-    private int change(Roles roles, NameArgument argument, Change change)
-            throws InterruptedException {
+    private int change(Roles roles, NameArgument argument, Change change) throws InterruptedException {
         if (roles.names.isEmpty()) {
             return ctl.refuse("No roles specified; please use `--roles`");
         }
-        return withName(
-                argument,
-                (session, name) -> {
-                    session.ask(client -> change.of(client.auth(), name, roles.names));
-                    return ctl.done("User " + name + " updated");
-                });
+        return withName(argument, (session, name) -> {
+            session.ask(client -> change.of(client.auth(), name, roles.names));
+            return ctl.done("User " + name + " updated");
+        });
     }
 
-    private int withName(NameArgument argument, CtlCommand.NamedWork work)
-            throws InterruptedException {
+    private int withName(NameArgument argument, CtlCommand.NamedWork work) throws InterruptedException {
         return ctl.named(argument.words(), NO_NAME, work);
     }
 }

@@ -33,7 +33,8 @@ final class WatchCommand implements Callable<Integer> {
             description = "Go on until Ctrl+C.")
     private boolean forever;
 
-    @Mixin private WatchOptions options = new WatchOptions();
+    @Mixin
+    private WatchOptions options = new WatchOptions();
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The key or directory.")
     private List<String> arguments = new ArrayList<>();
@@ -69,7 +70,8 @@ final class WatchCommand implements Callable<Integer> {
             Event event = reply.value();
             ctl.console()
                     .out()
-                    .println("[" + event.action().wireName() + "] " + event.node().key());
+                    .println("[" + event.action().wireName() + "] "
+                            + event.node().key());
         }
         ctl.output().changed(reply);
     }

@@ -10,8 +10,7 @@ final class WatchOptions {
             names = "--after-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description =
-                    "Begin with what came after this index, also in the past (default: from now on).")
+            description = "Begin with what came after this index, also in the past (default: from now on).")
     private long afterIndex;
 
     @Option(

@@ -19,24 +19,22 @@ final class ComposeFile {
     private ComposeFile() {}
 
     static List<String> lines(Ejection ejection) {
-        List<String> lines =
-                new ArrayList<>(
-                        ejection.heading(
-                                "For 'docker compose -f FILE up', on Linux: it uses the host's network."));
+        List<String> lines = new ArrayList<>(
+                ejection.heading("For 'docker compose -f FILE up', on Linux: it uses the host's network."));
         lines.add("name: " + Quoting.yaml(project(ejection.name())));
         lines.add("services:");
         // The container's Java is another one than that which made the cache.
         NodeRuntime runtime = ejection.runtime().withoutCache();
         for (MemberLayout member : ejection.members()) {
-            List<String> command = NodeCommand.of(runtime, ejection.cluster(), member).arguments();
+            List<String> command =
+                    NodeCommand.of(runtime, ejection.cluster(), member).arguments();
             lines.add("  " + Quoting.yaml(member.name()) + ":");
             lines.add("    image: " + IMAGE);
             lines.add("    network_mode: host");
-            ejection.owner()
-                    .ifPresent(owner -> {
-                        lines.add("    # Whose the data is; not with an engine without root.");
-                        lines.add("    user: " + Quoting.yaml(owner));
-                    });
+            ejection.owner().ifPresent(owner -> {
+                lines.add("    # Whose the data is; not with an engine without root.");
+                lines.add("    user: " + Quoting.yaml(owner));
+            });
             lines.add("    stop_grace_period: 10s");
             lines.add("    environment:");
             lines.add("      # Java names files by the locale.");
@@ -46,9 +44,7 @@ final class ComposeFile {
             bind(lines, runtime.nodeLib().toString(), true);
             lines.add("    entrypoint:");
             lines.add("      - java");
-            command.stream()
-                    .skip(1)
-                    .forEach(argument -> lines.add("      - " + Quoting.yaml(argument)));
+            command.stream().skip(1).forEach(argument -> lines.add("      - " + Quoting.yaml(argument)));
         }
         return lines;
     }
@@ -60,9 +56,7 @@ final class ComposeFile {
     static String project(String cluster) {
         String allowed = cluster.toLowerCase(Locale.ROOT).replace('.', '-');
         String project = "e3fx-" + allowed;
-        return allowed.equals(cluster)
-                ? project
-                : project + "-" + Integer.toHexString(cluster.hashCode());
+        return allowed.equals(cluster) ? project : project + "-" + Integer.toHexString(cluster.hashCode());
     }
 
     /** A folder of this machine, under the same name in the container. */

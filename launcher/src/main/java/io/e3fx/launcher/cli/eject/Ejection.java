@@ -20,11 +20,7 @@ import java.util.stream.Stream;
  * @param runtime what runs them
  * @param owner whose the data is, as {@code UID:GID}, where the system has such numbers
  */
-public record Ejection(
-        ClusterLayout cluster,
-        List<MemberLayout> members,
-        NodeRuntime runtime,
-        Optional<String> owner) {
+public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRuntime runtime, Optional<String> owner) {
 
     /** The tool that reads the file. */
     public enum Format {
@@ -74,22 +70,21 @@ public record Ejection(
     private List<String> sh() {
         List<String> lines = new ArrayList<>(List.of("#!/bin/sh"));
         lines.addAll(heading("Ctrl+C stops its members."));
-        lines.addAll(
-                List.of(
-                        "set -u",
-                        "# Java names files by the locale, and that of C has no letters but those of ASCII.",
-                        "case $(locale charmap 2>/dev/null) in",
-                        "    ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;",
-                        "esac",
-                        "pids=",
-                        "stop() {",
-                        "    trap - INT TERM HUP",
-                        "    kill $pids 2>/dev/null",
-                        "    wait",
-                        "    exit 0",
-                        "}",
-                        "trap stop INT TERM HUP",
-                        ""));
+        lines.addAll(List.of(
+                "set -u",
+                "# Java names files by the locale, and that of C has no letters but those of ASCII.",
+                "case $(locale charmap 2>/dev/null) in",
+                "    ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;",
+                "esac",
+                "pids=",
+                "stop() {",
+                "    trap - INT TERM HUP",
+                "    kill $pids 2>/dev/null",
+                "    wait",
+                "    exit 0",
+                "}",
+                "trap stop INT TERM HUP",
+                ""));
         for (MemberLayout member : members) {
             String log = Quoting.sh(member.logFile().toString());
             lines.add("# " + member.name() + ", " + member.endpoint());
@@ -106,36 +101,29 @@ public record Ejection(
     }
 
     private List<String> powershell() {
-        List<String> lines =
-                new ArrayList<>(heading("Ctrl+C stops its members. Run it with: powershell -File"));
+        List<String> lines = new ArrayList<>(heading("Ctrl+C stops its members. Run it with: powershell -File"));
         lines.add("$members = @()");
         for (MemberLayout member : members) {
             List<String> command = command(member);
             String arguments =
-                    command.stream()
-                            .skip(1)
-                            .map(Quoting::windowsArgument)
-                            .collect(Collectors.joining(" "));
+                    command.stream().skip(1).map(Quoting::windowsArgument).collect(Collectors.joining(" "));
             lines.add("# " + member.name() + ", " + member.endpoint());
-            lines.add(
-                    "$members += Start-Process -PassThru -NoNewWindow -FilePath "
-                            + Quoting.powershell(command.getFirst())
-                            + " -ArgumentList "
-                            + Quoting.powershell(arguments));
+            lines.add("$members += Start-Process -PassThru -NoNewWindow -FilePath "
+                    + Quoting.powershell(command.getFirst())
+                    + " -ArgumentList "
+                    + Quoting.powershell(arguments));
         }
-        lines.addAll(
-                List.of(
-                        "try {",
-                        "    $members | Wait-Process",
-                        "} finally {",
-                        "    $members | Where-Object { -not $_.HasExited } | Stop-Process",
-                        "}"));
+        lines.addAll(List.of(
+                "try {",
+                "    $members | Wait-Process",
+                "} finally {",
+                "    $members | Where-Object { -not $_.HasExited } | Stop-Process",
+                "}"));
         return lines;
     }
 
     private List<String> procfile() {
-        List<String> lines =
-                new ArrayList<>(heading("For foreman, goreman, overmind and the like."));
+        List<String> lines = new ArrayList<>(heading("For foreman, goreman, overmind and the like."));
         Set<String> names = new HashSet<>();
         for (MemberLayout member : members) {
             lines.add(processName(member.name(), names) + ": " + shLine(member));
@@ -153,30 +141,27 @@ public record Ejection(
     }
 
     private List<String> systemd() {
-        List<String> lines =
-                new ArrayList<>(heading("For systemd: a unit for each member, of a user."));
-        lines.add(
-                "# Each goes into the file that stands above it, in ~/.config/systemd/user. Then:");
+        List<String> lines = new ArrayList<>(heading("For systemd: a unit for each member, of a user."));
+        lines.add("# Each goes into the file that stands above it, in ~/.config/systemd/user. Then:");
         lines.add("# systemctl --user daemon-reload, and systemctl --user start each.");
         for (MemberLayout member : members) {
-            lines.addAll(
-                    List.of(
-                            "",
-                            "# e3fx-" + name() + "-" + member.name() + ".service",
-                            "[Unit]",
-                            "Description=" + member.name() + " of the cluster " + name(),
-                            "",
-                            "[Service]",
-                            "# Java names files by the locale.",
-                            "Environment=LC_ALL=C.UTF-8",
-                            "ExecStart=" + systemdLine(command(member)),
-                            "Restart=on-failure",
-                            "RestartSec=2",
-                            "TimeoutStopSec=10",
-                            "LimitNOFILE=65536",
-                            "",
-                            "[Install]",
-                            "WantedBy=default.target"));
+            lines.addAll(List.of(
+                    "",
+                    "# e3fx-" + name() + "-" + member.name() + ".service",
+                    "[Unit]",
+                    "Description=" + member.name() + " of the cluster " + name(),
+                    "",
+                    "[Service]",
+                    "# Java names files by the locale.",
+                    "Environment=LC_ALL=C.UTF-8",
+                    "ExecStart=" + systemdLine(command(member)),
+                    "Restart=on-failure",
+                    "RestartSec=2",
+                    "TimeoutStopSec=10",
+                    "LimitNOFILE=65536",
+                    "",
+                    "[Install]",
+                    "WantedBy=default.target"));
         }
         return lines;
     }
@@ -184,11 +169,7 @@ public record Ejection(
     /** Systemd starts no program with a quote in its path, which a shell does. */
     private static String systemdLine(List<String> command) {
         Stream<String> shell =
-                Quoting.isPlain(command.getFirst())
-                        ? Stream.empty()
-                        : Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\"");
-        return Stream.concat(shell, command.stream())
-                .map(Quoting::systemd)
-                .collect(Collectors.joining(" "));
+                Quoting.isPlain(command.getFirst()) ? Stream.empty() : Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\"");
+        return Stream.concat(shell, command.stream()).map(Quoting::systemd).collect(Collectors.joining(" "));
     }
 }

@@ -53,7 +53,8 @@ public final class Quoting {
                 backslashes++;
                 continue;
             }
-            quoted.append("\\".repeat(c == '"' ? 2 * backslashes + 1 : backslashes)).append(c);
+            quoted.append("\\".repeat(c == '"' ? 2 * backslashes + 1 : backslashes))
+                    .append(c);
             backslashes = 0;
         }
         return quoted.append("\\".repeat(2 * backslashes)).append('"').toString();
@@ -67,9 +68,7 @@ public final class Quoting {
     /** Quotes a word for ExecStart= of systemd: no specifiers, no variables. */
     static String systemd(String word) {
         String literal = word.replace("%", "%%").replace("$", "$$");
-        return isPlain(literal)
-                ? literal
-                : "\"" + literal.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        return isPlain(literal) ? literal : "\"" + literal.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
     /** Whether no tool sees anything special in it. */

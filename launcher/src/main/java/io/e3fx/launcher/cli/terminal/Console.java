@@ -26,8 +26,7 @@ public final class Console {
         this(in, out, err, false, false);
     }
 
-    private Console(
-            InputStream in, PrintStream out, PrintStream err, boolean ofProcess, boolean terminal) {
+    private Console(InputStream in, PrintStream out, PrintStream err, boolean ofProcess, boolean terminal) {
         this.in = in;
         this.out = out;
         this.err = err;
@@ -153,8 +152,7 @@ public final class Console {
         while (b >= 0 && b != '\n') {
             line.write(b);
             if (line.size() > MAX_PASSWORD_BYTES) {
-                throw new IOException(
-                        "the password is longer than " + MAX_PASSWORD_BYTES + " bytes");
+                throw new IOException("the password is longer than " + MAX_PASSWORD_BYTES + " bytes");
             }
             b = in.read();
         }

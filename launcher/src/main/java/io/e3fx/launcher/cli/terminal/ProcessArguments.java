@@ -38,9 +38,7 @@ public final class ProcessArguments {
             return arguments;
         }
         return all.subList(end - arguments.size(), end).stream()
-                .map(text ->
-                        new String(
-                                text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .toList();
     }
 }

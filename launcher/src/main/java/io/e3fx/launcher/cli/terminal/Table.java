@@ -32,17 +32,15 @@ public final class Table {
 
     /** A table without rows. */
     public Table(String... headings) {
-        this.headings =
-                List.of(headings).stream()
-                        .map(text -> Cell.of(text, AnsiColours.Tone.STRONG))
-                        .toList();
+        this.headings = List.of(headings).stream()
+                .map(text -> Cell.of(text, AnsiColours.Tone.STRONG))
+                .toList();
     }
 
     /** Adds a row with a text for each heading. */
     public void row(List<Cell> cells) {
         if (cells.size() != headings.size()) {
-            throw new IllegalArgumentException(
-                    cells.size() + " texts for " + headings.size() + " headings");
+            throw new IllegalArgumentException(cells.size() + " texts for " + headings.size() + " headings");
         }
         rows.add(List.copyOf(cells));
     }
@@ -73,10 +71,9 @@ public final class Table {
             if (!cell.text().isEmpty()) {
                 line.append(" ".repeat(missing));
                 missing = 0;
-                line.append(
-                        cell.tone()
-                                .map(tone -> colours.paint(tone, cell.text()))
-                                .orElse(cell.text()));
+                line.append(cell.tone()
+                        .map(tone -> colours.paint(tone, cell.text()))
+                        .orElse(cell.text()));
             }
             missing += widths.get(column) - width(cell) + GAP.length();
         }

@@ -41,10 +41,7 @@ public final class AdminClient implements AutoCloseable {
      * @param limits the bounds
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
-        this.transport =
-                new Transport(
-                        ClientOptions.defaults().withLimits(limits),
-                        Optional.of("Bearer " + token));
+        this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
         this.failover = new Failover(List.of(member), transport);
     }
 
@@ -65,28 +62,23 @@ public final class AdminClient implements AutoCloseable {
      * @throws RefusedException with HTTP status 409 when it is out of touch with a majority
      */
     public Path snapshot() throws EtcdException, InterruptedException {
-        Request request =
-                Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
+        Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
         return failover.ask(request, answer -> answer.json(AdminClient::file)).value();
     }
 
     private static Path file(JsonParser parser) throws IOException {
-        return Path.of(
-                field(parser, "file")
-                        .orElseThrow(() -> new MalformedException("a snapshot without a file")));
+        return Path.of(field(parser, "file").orElseThrow(() -> new MalformedException("a snapshot without a file")));
     }
 
     private static Optional<String> field(JsonParser parser, String wanted) throws IOException {
         List<String> values = new ArrayList<>();
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals(wanted)) {
-                        values.add(JsonBody.string(p));
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals(wanted)) {
+                values.add(JsonBody.string(p));
+            } else {
+                p.skipChildren();
+            }
+        });
         return values.stream().findFirst();
     }
 
@@ -114,17 +106,14 @@ public final class AdminClient implements AutoCloseable {
      * @param lasting after that it ends by itself; 1 ms to 1 h
      * @throws RefusedException with HTTP status 409 when it was started without {@code --fault-injection}, or has 64 faults
      */
-    public MemberFaults begin(Effect effect, Duration lasting)
-            throws EtcdException, InterruptedException {
+    public MemberFaults begin(Effect effect, Duration lasting) throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "faults");
-        Request complete =
-                switch (effect) {
-                    case Effect.Drop() -> request.query("effect", "drop");
-                    case Effect.Refuse() -> request.query("effect", "refuse");
-                    case Effect.Delay(Duration by) ->
-                            request.query("effect", "delay")
-                                    .query("delayMillis", Long.toString(by.toMillis()));
-                };
+        Request complete = switch (effect) {
+            case Effect.Drop() -> request.query("effect", "drop");
+            case Effect.Refuse() -> request.query("effect", "refuse");
+            case Effect.Delay(Duration by) ->
+                request.query("effect", "delay").query("delayMillis", Long.toString(by.toMillis()));
+        };
         return ask(complete.query("lastingMillis", Long.toString(lasting.toMillis())));
     }
 
@@ -140,8 +129,7 @@ public final class AdminClient implements AutoCloseable {
      */
     public MemberFaults shiftClock(Duration shift) throws EtcdException, InterruptedException {
         return ask(
-                Request.of(Request.Method.POST, PATH + "clock")
-                        .query("shiftMillis", Long.toString(shift.toMillis())));
+                Request.of(Request.Method.POST, PATH + "clock").query("shiftMillis", Long.toString(shift.toMillis())));
     }
 
     private MemberFaults ask(Request request) throws EtcdException, InterruptedException {

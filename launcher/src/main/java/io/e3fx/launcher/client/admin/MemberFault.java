@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param direction whose calls are meant
  * @param remaining until it ends
  */
-public record MemberFault(
-        Effect effect, Optional<String> peerId, Direction direction, Duration remaining) {
+public record MemberFault(Effect effect, Optional<String> peerId, Direction direction, Duration remaining) {
 
     /** The effect on calls between members. */
     public sealed interface Effect {

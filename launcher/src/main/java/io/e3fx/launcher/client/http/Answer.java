@@ -20,8 +20,7 @@ import java.util.function.LongConsumer;
  * @param body the unread body
  * @param limits the bounds for reading it
  */
-public record Answer(
-        Endpoint endpoint, int status, HttpHeaders headers, BodyStream body, ClientLimits limits)
+public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStream body, ClientLimits limits)
         implements AutoCloseable {
 
     /** Reads what was asked for out of a successful answer. */
@@ -34,8 +33,7 @@ public record Answer(
     private static final int MAX_TEXT_BYTES = 1 << 20;
 
     static Answer of(Endpoint endpoint, HttpResponse<BodyStream> response, ClientLimits limits) {
-        return new Answer(
-                endpoint, response.statusCode(), response.headers(), response.body(), limits);
+        return new Answer(endpoint, response.statusCode(), response.headers(), response.body(), limits);
     }
 
     /** Whether the status is one of success. */

@@ -38,8 +38,7 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
     }
 
     private final BlockingDeque<Part> parts = new LinkedBlockingDeque<>();
-    private final AtomicReference<Flow.@Nullable Subscription> subscription =
-            new AtomicReference<>();
+    private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
     private volatile boolean closed;
 
     // Used by the reading thread alone.
@@ -145,8 +144,7 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
             }
             case Part.End _ -> ended = true;
             case Part.Closed _ -> throw new IOException("closed");
-            case Part.Failed failed ->
-                    throw new IOException(FailureText.of(failed.cause()), failed.cause());
+            case Part.Failed failed -> throw new IOException(FailureText.of(failed.cause()), failed.cause());
         }
     }
 

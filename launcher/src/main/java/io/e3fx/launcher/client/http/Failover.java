@@ -53,22 +53,18 @@ public final class Failover {
     }
 
     /** Sends a request and reads the whole answer. */
-    public <T> Reply<T> ask(Request request, Answer.Decoder<T> decoder)
-            throws EtcdException, InterruptedException {
+    public <T> Reply<T> ask(Request request, Answer.Decoder<T> decoder) throws EtcdException, InterruptedException {
         return ask(request, _ -> false, decoder);
     }
 
     /** Sends a request and reads the whole answer; the statuses that {@code alsoGood} names count as success, too. */
     public <T> Reply<T> ask(Request request, IntPredicate alsoGood, Answer.Decoder<T> decoder)
             throws EtcdException, InterruptedException {
-        return attempt(
-                request,
-                alsoGood,
-                answer -> {
-                    try (answer) {
-                        return answer.reply(decoder.decode(answer));
-                    }
-                });
+        return attempt(request, alsoGood, answer -> {
+            try (answer) {
+                return answer.reply(decoder.decode(answer));
+            }
+        });
     }
 
     /** Sends a read, and returns the answer with its body unread; the caller closes it. */
@@ -78,40 +74,33 @@ public final class Failover {
 
     /** Waits for a member with a majority behind it; the reply's indexes are as new as the cluster. */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return ask(
-                Request.confirmation(transport.directory()),
-                status -> status < SERVER_FAULT,
-                answer -> {
-                    answer.text();
-                    return true;
-                });
+        return ask(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, answer -> {
+            answer.text();
+            return true;
+        });
     }
 
     private <T> T attempt(Request request, IntPredicate alsoGood, Answer.Decoder<T> use)
             throws EtcdException, InterruptedException {
         checkSendable(request);
-        return rotation.ask(
-                request.isRead(),
-                endpoint -> {
-                    if (!request.isRead()) {
-                        confirm(endpoint);
-                    }
-                    Answer answer = send(endpoint, request);
-                    if (!answer.isSuccess() && !alsoGood.test(answer.status())) {
-                        throw failure(request, answer);
-                    }
-                    return use.decode(answer);
-                });
+        return rotation.ask(request.isRead(), endpoint -> {
+            if (!request.isRead()) {
+                confirm(endpoint);
+            }
+            Answer answer = send(endpoint, request);
+            if (!answer.isSuccess() && !alsoGood.test(answer.status())) {
+                throw failure(request, answer);
+            }
+            return use.decode(answer);
+        });
     }
 
     /** Sends a request; fails when another cluster answers. */
-    private Answer send(Endpoint endpoint, Request request)
-            throws IOException, InterruptedException {
+    private Answer send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
         long newestIndex = cluster.map(ClusterIdentity::newestIndex).orElse(0L);
         try {
-            Answer answer =
-                    Answer.of(endpoint, transport.send(endpoint, request), transport.limits());
+            Answer answer = Answer.of(endpoint, transport.send(endpoint, request), transport.limits());
             if (cluster.isPresent()) {
                 boolean tellsIndex = answer.isSuccess() || answer.status() == NOT_FOUND;
                 Reply<Request> reply = answer.reply(request);
@@ -139,8 +128,7 @@ public final class Failover {
      *
      * @throws NotSentException when the member does not show it
      */
-    private void confirm(Endpoint endpoint)
-            throws NotSentException, EtcdException, InterruptedException {
+    private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
         if (cluster.isEmpty() || cluster.get().vouchesFor(endpoint)) {
             return;
@@ -174,13 +162,9 @@ public final class Failover {
             boolean isServerFault = answer.status() >= SERVER_FAULT;
             if (!answer.isJson()) {
                 String text = answer.text();
-                String shown =
-                        text.length() > MAX_SHOWN_TEXT
-                                ? text.substring(0, MAX_SHOWN_TEXT) + "…"
-                                : text;
+                String shown = text.length() > MAX_SHOWN_TEXT ? text.substring(0, MAX_SHOWN_TEXT) + "…" : text;
                 if (isServerFault) {
-                    throw new ServerFaultException(
-                            answer.status(), "HTTP " + answer.status() + ": " + shown);
+                    throw new ServerFaultException(answer.status(), "HTTP " + answer.status() + ": " + shown);
                 }
                 return new UnexpectedReplyException(
                         answer.endpoint(), answer.status(), shown.isEmpty() ? "no text" : shown);
@@ -202,20 +186,12 @@ public final class Failover {
             throw refusedHere(URI_TOO_LONG, "the key is too long for an HTTP request");
         }
         if (!request.isEncodable()) {
-            throw refusedHere(
-                    BAD_REQUEST,
-                    "the text has half of a surrogate pair, which has no bytes in UTF-8");
+            throw refusedHere(BAD_REQUEST, "the text has half of a surrogate pair, which has no bytes in UTF-8");
         }
     }
 
     private RefusedException refusedHere(int status, String message) {
-        EtcdError error =
-                new EtcdError(
-                        status,
-                        OptionalInt.empty(),
-                        message,
-                        Optional.empty(),
-                        OptionalLong.empty());
+        EtcdError error = new EtcdError(status, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty());
         return new RefusedException(error, endpoints().getFirst());
     }
 }

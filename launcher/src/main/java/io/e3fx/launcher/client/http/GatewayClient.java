@@ -19,16 +19,15 @@ public final class GatewayClient implements AutoCloseable {
     private static final String ROOT = "/v3/";
 
     /** The paths of methods that change nothing. */
-    static final Set<String> READS =
-            Set.of(
-                    ROOT + "kv/range",
-                    ROOT + "watch",
-                    ROOT + "lease/keepalive",
-                    ROOT + "lease/timetolive",
-                    ROOT + "lease/leases",
-                    ROOT + "cluster/member/list",
-                    ROOT + "maintenance/status",
-                    ROOT + "auth/authenticate");
+    static final Set<String> READS = Set.of(
+            ROOT + "kv/range",
+            ROOT + "watch",
+            ROOT + "lease/keepalive",
+            ROOT + "lease/timetolive",
+            ROOT + "lease/leases",
+            ROOT + "cluster/member/list",
+            ROOT + "maintenance/status",
+            ROOT + "auth/authenticate");
 
     private final ClientOptions options;
     private final List<Endpoint> endpoints;
@@ -49,8 +48,7 @@ public final class GatewayClient implements AutoCloseable {
     public void logIn() throws EtcdException, InterruptedException {
         if (options.credentials().isPresent()) {
             Credentials user = options.credentials().get();
-            JsonObject names =
-                    JsonObject.EMPTY.with("name", user.user()).with("password", user.password());
+            JsonObject names = JsonObject.EMPTY.with("name", user.user()).with("password", user.password());
             String token = ask("auth/authenticate", names).text("token");
             transport.close();
             transport = new Transport(options, Optional.of(token));
@@ -58,8 +56,7 @@ public final class GatewayClient implements AutoCloseable {
     }
 
     /** Asks and reads the whole answer. */
-    public JsonObject ask(String method, JsonObject question)
-            throws EtcdException, InterruptedException {
+    public JsonObject ask(String method, JsonObject question) throws EtcdException, InterruptedException {
         return ask(endpoints, method, question);
     }
 
@@ -77,10 +74,8 @@ public final class GatewayClient implements AutoCloseable {
     }
 
     /** Asks for a stream of messages. */
-    public GatewayStream open(String method, JsonObject question)
-            throws EtcdException, InterruptedException {
-        return new GatewayStream(
-                new Failover(endpoints, transport).open(request(method, question)));
+    public GatewayStream open(String method, JsonObject question) throws EtcdException, InterruptedException {
+        return new GatewayStream(new Failover(endpoints, transport).open(request(method, question)));
     }
 
     private static Request request(String method, JsonObject question) {

@@ -48,12 +48,7 @@ public final class GatewayStream implements AutoCloseable {
 
     private RefusedException refused(String message) {
         return new RefusedException(
-                new EtcdError(
-                        answer.status(),
-                        OptionalInt.empty(),
-                        message,
-                        Optional.empty(),
-                        OptionalLong.empty()),
+                new EtcdError(answer.status(), OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty()),
                 answer.endpoint());
     }
 

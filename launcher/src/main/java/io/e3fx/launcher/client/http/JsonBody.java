@@ -33,14 +33,12 @@ public final class JsonBody {
     // A key of the greatest length has about 2000 levels, each of them an object in an array.
     private static final int MAX_NESTING = 10_000;
 
-    private static final JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(MAX_NESTING)
-                                    .maxStringLength(Integer.MAX_VALUE)
-                                    .build())
-                    .build();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_NESTING)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     private JsonBody() {}
 
@@ -55,12 +53,9 @@ public final class JsonBody {
     }
 
     /** The same, telling from time to time how many bytes have come. */
-    public static <T> T read(
-            InputStream body, long maxBytes, LongConsumer received, Reader<T> reader)
+    public static <T> T read(InputStream body, long maxBytes, LongConsumer received, Reader<T> reader)
             throws IOException {
-        InputStreamReader text =
-                new InputStreamReader(
-                        new Bounded(body, maxBytes, received), StandardCharsets.UTF_8);
+        InputStreamReader text = new InputStreamReader(new Bounded(body, maxBytes, received), StandardCharsets.UTF_8);
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             parser.nextToken();
             T value = reader.read(parser);
@@ -72,8 +67,7 @@ public final class JsonBody {
             if (e.getCause() instanceof IOException failure) {
                 throw failure;
             }
-            throw new MalformedException(
-                    "not the JSON of etcd's API: " + e.getOriginalMessage(), e);
+            throw new MalformedException("not the JSON of etcd's API: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -115,8 +109,7 @@ public final class JsonBody {
     /** Makes sure that the parser stands at such a token. */
     public static void expect(JsonParser parser, JsonToken token) throws IOException {
         if (parser.currentToken() != token) {
-            throw new MalformedException(
-                    "not the JSON of etcd's API: " + parser.currentToken() + ", not " + token);
+            throw new MalformedException("not the JSON of etcd's API: " + parser.currentToken() + ", not " + token);
         }
     }
 

@@ -62,8 +62,7 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     public long number(String name) {
         return switch (fields.get(name)) {
             case Number number -> number.longValue();
-            case String text ->
-                    text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
+            case String text -> text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
             case null, default -> 0;
         };
     }

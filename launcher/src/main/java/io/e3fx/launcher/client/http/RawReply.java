@@ -15,8 +15,7 @@ import java.util.TreeMap;
  * @param headers the headers, with names in lower case
  * @param body as text, at most its first MiB
  */
-public record RawReply(
-        Endpoint endpoint, int status, Map<String, List<String>> headers, String body) {
+public record RawReply(Endpoint endpoint, int status, Map<String, List<String>> headers, String body) {
 
     public RawReply {
         Map<String, List<String>> lower = new TreeMap<>();

@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
  * @param query parameters of the URL
  * @param body what is sent along
  */
-public record RawRequest(
-        String method, String path, SortedMap<String, String> query, Optional<Body> body) {
+public record RawRequest(String method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
     /** The character for bytes that are no text, which goes out as such itself. */
     private static final char REPLACEMENT = '\uFFFD';
@@ -28,8 +27,7 @@ public record RawRequest(
     private static final String ENCODED = "%EF%BF%BD";
 
     /** In the v3 API one key without its value. */
-    private static final Pattern CONFIRMATION =
-            Pattern.compile("\\{\"key\":\"[^\"]*\",\"keys_only\":true}");
+    private static final Pattern CONFIRMATION = Pattern.compile("\\{\"key\":\"[^\"]*\",\"keys_only\":true}");
 
     /** The body, in one of the two kinds that the API takes. */
     public sealed interface Body {
@@ -73,13 +71,9 @@ public record RawRequest(
     public static RawRequest parse(String method, String target, Optional<String> body) {
         int mark = target.indexOf('?');
         String path = decode(mark < 0 ? target : target.substring(0, mark), false);
-        SortedMap<String, String> query =
-                mark < 0 ? new TreeMap<>() : parameters(target.substring(mark + 1));
-        Optional<Body> kept =
-                body.map(text ->
-                        text.stripLeading().startsWith("{")
-                                ? new Body.Json(text)
-                                : new Body.Form(parameters(text)));
+        SortedMap<String, String> query = mark < 0 ? new TreeMap<>() : parameters(target.substring(mark + 1));
+        Optional<Body> kept = body.map(
+                text -> text.stripLeading().startsWith("{") ? new Body.Json(text) : new Body.Form(parameters(text)));
         return new RawRequest(method.toUpperCase(Locale.ROOT), path, query, kept);
     }
 
@@ -125,15 +119,10 @@ public record RawRequest(
 
     /** The request, as it is sent. */
     public Request request() {
-        return new Request(
-                Request.Method.valueOf(method),
-                path,
-                query,
-                body.map(kept ->
-                        switch (kept) {
-                            case Body.Form form -> new Request.Body.Form(form.parameters());
-                            case Body.Json json -> new Request.Body.Json(json.text());
-                        }));
+        return new Request(Request.Method.valueOf(method), path, query, body.map(kept -> switch (kept) {
+            case Body.Form form -> new Request.Body.Form(form.parameters());
+            case Body.Json json -> new Request.Body.Json(json.text());
+        }));
     }
 
     /** Names and values of a query or form; of a name that comes twice the first counts, as members take it. */
@@ -143,16 +132,14 @@ public record RawRequest(
             int equals = part.indexOf('=');
             String name = decode(equals < 0 ? part : part.substring(0, equals), true);
             if (!part.isEmpty()) {
-                parameters.putIfAbsent(
-                        name, equals < 0 ? "" : decode(part.substring(equals + 1), true));
+                parameters.putIfAbsent(name, equals < 0 ? "" : decode(part.substring(equals + 1), true));
             }
         }
         return parameters;
     }
 
     private static String decode(String text, boolean isForm) {
-        String decoded =
-                URLDecoder.decode(isForm ? text : text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        String decoded = URLDecoder.decode(isForm ? text : text.replace("+", "%2B"), StandardCharsets.UTF_8);
         boolean wasThere =
                 text.indexOf(REPLACEMENT) >= 0 || text.toUpperCase(Locale.ROOT).contains(ENCODED);
         if (decoded.indexOf(REPLACEMENT) >= 0 && !wasThere) {

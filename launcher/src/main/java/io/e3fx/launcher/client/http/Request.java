@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
  * @param query parameters of the URL, sent in the order of their names
  * @param body what is sent along; absent: nothing
  */
-public record Request(
-        Method method, String path, SortedMap<String, String> query, Optional<Body> body) {
+public record Request(Method method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
     /** A key that does not exist. */
     static final String NO_KEY = "/_e3fx";
@@ -150,9 +149,7 @@ public record Request(
 
     /** Path and query as they stand in the request line. */
     public String target() {
-        return query.isEmpty()
-                ? UrlKeyPath.encode(path)
-                : UrlKeyPath.encode(path) + "?" + encode(query);
+        return query.isEmpty() ? UrlKeyPath.encode(path) : UrlKeyPath.encode(path) + "?" + encode(query);
     }
 
     /** Whether all texts in it survive being sent. */
@@ -170,10 +167,7 @@ public record Request(
 
     private static String encode(Map<String, String> parameters) {
         return parameters.entrySet().stream()
-                .map(p ->
-                        UrlKeyPath.encodeParameter(p.getKey())
-                                + "="
-                                + UrlKeyPath.encodeParameter(p.getValue()))
+                .map(p -> UrlKeyPath.encodeParameter(p.getKey()) + "=" + UrlKeyPath.encodeParameter(p.getValue()))
                 .collect(Collectors.joining("&"));
     }
 }

@@ -59,12 +59,11 @@ public final class Transport implements AutoCloseable {
         this.options = options;
         this.authorization = authorization;
         this.limits = options.limits();
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .connectTimeout(limits.connectTimeout())
-                        .executor(executor);
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(limits.connectTimeout())
+                .executor(executor);
         options.tls().ifPresent(builder::sslContext);
         this.http = builder.build();
     }
@@ -94,11 +93,9 @@ public final class Transport implements AutoCloseable {
      * @throws NotSentException when the member surely never saw the request
      * @throws IOException when it may have
      */
-    HttpResponse<BodyStream> send(Endpoint endpoint, Request request)
-            throws IOException, InterruptedException {
+    HttpResponse<BodyStream> send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         URI url = URI.create(endpoint + request.target());
-        options.listener()
-                .sending(request.method().name(), url, request.body().map(Request.Body::text));
+        options.listener().sending(request.method().name(), url, request.body().map(Request.Body::text));
         long began = System.nanoTime();
         try {
             HttpResponse<BodyStream> response = await(addressed(endpoint, url, request));
@@ -114,25 +111,18 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    private void tell(
-            Request request,
-            URI url,
-            long beganNanos,
-            OptionalInt status,
-            @Nullable String problem) {
+    private void tell(Request request, URI url, long beganNanos, OptionalInt status, @Nullable String problem) {
         options.listener()
-                .ended(
-                        new Exchange(
-                                request.method().name(),
-                                url,
-                                request.body().map(Request.Body::text),
-                                Duration.ofNanos(System.nanoTime() - beganNanos),
-                                status,
-                                Optional.ofNullable(problem)));
+                .ended(new Exchange(
+                        request.method().name(),
+                        url,
+                        request.body().map(Request.Body::text),
+                        Duration.ofNanos(System.nanoTime() - beganNanos),
+                        status,
+                        Optional.ofNullable(problem)));
     }
 
-    private HttpResponse<BodyStream> await(HttpRequest request)
-            throws IOException, InterruptedException {
+    private HttpResponse<BodyStream> await(HttpRequest request) throws IOException, InterruptedException {
         CompletableFuture<HttpResponse<BodyStream>> answer = begin(request);
         try {
             return answer.get(limits.answerTimeout().toNanos(), TimeUnit.NANOSECONDS);
@@ -164,8 +154,7 @@ public final class Transport implements AutoCloseable {
                 : "";
     }
 
-    private CompletableFuture<HttpResponse<BodyStream>> begin(HttpRequest request)
-            throws NotSentException {
+    private CompletableFuture<HttpResponse<BodyStream>> begin(HttpRequest request) throws NotSentException {
         try {
             return http.sendAsync(request, _ -> new BodyStream(limits.idleTimeout()));
         } catch (RejectedExecutionException e) {
@@ -181,12 +170,11 @@ public final class Transport implements AutoCloseable {
         try {
             InetAddress address = InetAddress.getByName(endpoint.host());
             String literal = address.getHostAddress();
-            return Endpoint.parse(
-                    endpoint.uri().getScheme()
-                            + "://"
-                            + (address instanceof Inet6Address ? "[" + literal + "]" : literal)
-                            + ":"
-                            + endpoint.port());
+            return Endpoint.parse(endpoint.uri().getScheme()
+                    + "://"
+                    + (address instanceof Inet6Address ? "[" + literal + "]" : literal)
+                    + ":"
+                    + endpoint.port());
         } catch (UnknownHostException e) {
             throw new NotSentException(FailureText.UNKNOWN_HOST, e);
         }
@@ -205,19 +193,16 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    private HttpRequest addressed(Endpoint endpoint, URI url, Request request)
-            throws NotSentException {
-        HttpRequest.Builder builder =
-                HttpRequest.newBuilder()
-                        .method(
-                                request.method().name(),
-                                request.body()
-                                        .map(Request.Body::text)
-                                        .map(HttpRequest.BodyPublishers::ofString)
-                                        .orElse(HttpRequest.BodyPublishers.noBody()));
+    private HttpRequest addressed(Endpoint endpoint, URI url, Request request) throws NotSentException {
+        HttpRequest.Builder builder = HttpRequest.newBuilder()
+                .method(
+                        request.method().name(),
+                        request.body()
+                                .map(Request.Body::text)
+                                .map(HttpRequest.BodyPublishers::ofString)
+                                .orElse(HttpRequest.BodyPublishers.noBody()));
         if (url.getHost() == null) {
-            builder.uri(URI.create(reachable(endpoint) + request.target()))
-                    .header(HOST, endpoint.authority());
+            builder.uri(URI.create(reachable(endpoint) + request.target())).header(HOST, endpoint.authority());
         } else {
             builder.uri(url);
         }

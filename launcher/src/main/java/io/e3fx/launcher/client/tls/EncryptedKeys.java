@@ -24,13 +24,10 @@ final class EncryptedKeys {
     static byte[] pkcs8(byte[] der, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
         // PBES2 names its algorithms in the parameters alone.
-        String name =
-                info.getAlgName().startsWith("PBEWith")
-                        ? info.getAlgName()
-                        : info.getAlgParameters().toString();
-        SecretKey key =
-                SecretKeyFactory.getInstance(name)
-                        .generateSecret(new PBEKeySpec(password.toCharArray()));
+        String name = info.getAlgName().startsWith("PBEWith")
+                ? info.getAlgName()
+                : info.getAlgParameters().toString();
+        SecretKey key = SecretKeyFactory.getInstance(name).generateSecret(new PBEKeySpec(password.toCharArray()));
         Cipher cipher = Cipher.getInstance(name);
         cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());
         return info.getKeySpec(cipher).getEncoded();
@@ -41,8 +38,7 @@ final class EncryptedKeys {
      *
      * @param info what the header {@code DEK-Info} says, such as {@code AES-256-CBC,} and 16 bytes in hexadecimal
      */
-    static byte[] older(byte[] encrypted, String info, String password)
-            throws GeneralSecurityException {
+    static byte[] older(byte[] encrypted, String info, String password) throws GeneralSecurityException {
         String[] parts = info.split(",", 2);
         if (parts.length < 2 || !parts[0].matches("DES-EDE3-CBC|AES-(128|192|256)-CBC")) {
             throw new GeneralSecurityException("unknown cipher " + info);
@@ -57,16 +53,12 @@ final class EncryptedKeys {
         }
         Cipher cipher = Cipher.getInstance((isAes ? "AES" : "DESede") + "/CBC/PKCS5Padding");
         byte[] key = key(password, Arrays.copyOf(start, SALT_BYTES), keyBytes);
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                new SecretKeySpec(key, isAes ? "AES" : "DESede"),
-                new IvParameterSpec(start));
+        cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, isAes ? "AES" : "DESede"), new IvParameterSpec(start));
         return cipher.doFinal(encrypted);
     }
 
     /** Derives the key as OpenSSL's EVP_BytesToKey does, with MD5 and one round. */
-    private static byte[] key(String password, byte[] salt, int length)
-            throws GeneralSecurityException {
+    private static byte[] key(String password, byte[] salt, int length) throws GeneralSecurityException {
         MessageDigest md5 = MessageDigest.getInstance("MD5");
         byte[] key = new byte[0];
         byte[] last = new byte[0];

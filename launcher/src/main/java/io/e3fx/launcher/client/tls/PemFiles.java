@@ -54,27 +54,11 @@ final class PemFiles {
 
     /** AlgorithmIdentifier of rsaEncryption with its NULL parameters. */
     private static final byte[] RSA = {
-        0x30,
-        0x0d,
-        0x06,
-        0x09,
-        0x2a,
-        (byte) 0x86,
-        0x48,
-        (byte) 0x86,
-        (byte) 0xf7,
-        0x0d,
-        0x01,
-        0x01,
-        0x01,
-        0x05,
-        0x00
+        0x30, 0x0d, 0x06, 0x09, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 0x01, 0x01, 0x01, 0x05, 0x00
     };
 
     /** The object identifier id-ecPublicKey. */
-    private static final byte[] EC_PUBLIC_KEY = {
-        0x06, 0x07, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 0x02, 0x01
-    };
+    private static final byte[] EC_PUBLIC_KEY = {0x06, 0x07, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 0x02, 0x01};
 
     private PemFiles() {}
 
@@ -86,9 +70,7 @@ final class PemFiles {
             for (Block block : blocks(file)) {
                 if (block.label().equals("CERTIFICATE")) {
                     certificates.add(
-                            (X509Certificate)
-                                    factory.generateCertificate(
-                                            new ByteArrayInputStream(block.der(file))));
+                            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der(file))));
                 }
             }
         } catch (GeneralSecurityException e) {
@@ -174,11 +156,10 @@ final class PemFiles {
             String content = matcher.group(2);
             Matcher cipher = CIPHER.matcher(content);
             boolean isNamed = cipher.find();
-            blocks.add(
-                    new Block(
-                            matcher.group(1),
-                            isNamed ? Optional.of(cipher.group(1)) : Optional.empty(),
-                            (isNamed ? content.substring(cipher.end()) : content).strip()));
+            blocks.add(new Block(
+                    matcher.group(1),
+                    isNamed ? Optional.of(cipher.group(1)) : Optional.empty(),
+                    (isNamed ? content.substring(cipher.end()) : content).strip()));
         }
         return blocks;
     }
@@ -187,8 +168,7 @@ final class PemFiles {
         GeneralSecurityException last = new GeneralSecurityException("no algorithm");
         for (String algorithm : KEY_ALGORITHMS) {
             try {
-                return KeyFactory.getInstance(algorithm)
-                        .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             } catch (GeneralSecurityException e) {
                 last = e;
             }
@@ -238,12 +218,9 @@ final class PemFiles {
     }
 
     private static byte[] der(int tag, byte[] content) {
-        byte[] length =
-                content.length < 0x80
-                        ? new byte[] {(byte) content.length}
-                        : new byte[] {
-                            (byte) 0x82, (byte) (content.length >> 8), (byte) content.length
-                        };
+        byte[] length = content.length < 0x80
+                ? new byte[] {(byte) content.length}
+                : new byte[] {(byte) 0x82, (byte) (content.length >> 8), (byte) content.length};
         return join(new byte[] {(byte) tag}, length, content);
     }
 

@@ -15,12 +15,11 @@ import java.util.Locale;
 final class SystemAuthorities {
 
     /** The files of Debian, Red Hat, SUSE and Alpine. */
-    private static final List<Path> FILES =
-            List.of(
-                    Path.of("/etc/ssl/certs/ca-certificates.crt"),
-                    Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
-                    Path.of("/etc/ssl/ca-bundle.pem"),
-                    Path.of("/etc/ssl/cert.pem"));
+    private static final List<Path> FILES = List.of(
+            Path.of("/etc/ssl/certs/ca-certificates.crt"),
+            Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
+            Path.of("/etc/ssl/ca-bundle.pem"),
+            Path.of("/etc/ssl/cert.pem"));
 
     private SystemAuthorities() {}
 
@@ -45,8 +44,7 @@ final class SystemAuthorities {
         return List.of();
     }
 
-    private static List<Certificate> ofStore(String type)
-            throws IOException, GeneralSecurityException {
+    private static List<Certificate> ofStore(String type) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, null);
         List<Certificate> certificates = new ArrayList<>();

@@ -34,8 +34,7 @@ import javax.net.ssl.X509TrustManager;
  * @param key PEM: the private key of the certificate; absent: it stands in the same file
  * @param check whether the server's certificate is looked at
  */
-public record TlsFiles(
-        Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
+public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
 
     /** Whether the server's certificate is checked. */
     public enum Check {
@@ -83,26 +82,21 @@ public record TlsFiles(
         KeyStore store = emptyStore();
         if (certificate.isPresent() && key.isEmpty() && !PemFiles.isPem(certificate.get())) {
             addPkcs12(store, certificate.get(), password.toCharArray());
-        } else if (certificate.isPresent()
-                && (key.isPresent() || PemFiles.hasPrivateKey(certificate.get()))) {
+        } else if (certificate.isPresent() && (key.isPresent() || PemFiles.hasPrivateKey(certificate.get()))) {
             Path keyFile = key.orElse(certificate.get());
             List<X509Certificate> chain = PemFiles.certificates(certificate.get());
             PrivateKey privateKey = PemFiles.privateKey(keyFile, password);
             if (!areTogether(privateKey, chain.getFirst())) {
-                throw new IOException(
-                        keyFile + ": this is not the key of the certificate " + certificate.get());
+                throw new IOException(keyFile + ": this is not the key of the certificate " + certificate.get());
             }
-            store.setKeyEntry(
-                    "client", privateKey, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+            store.setKeyEntry("client", privateKey, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
         } else if (certificate.isPresent() || key.isPresent()) {
-            throw new IOException(
-                    "a certificate and its key must both be given: key "
-                            + key.map(Path::toString).orElse("none")
-                            + ", certificate "
-                            + certificate.map(Path::toString).orElse("none"));
+            throw new IOException("a certificate and its key must both be given: key "
+                    + key.map(Path::toString).orElse("none")
+                    + ", certificate "
+                    + certificate.map(Path::toString).orElse("none"));
         }
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }
@@ -114,10 +108,7 @@ public record TlsFiles(
             for (String alias : Collections.list(found.aliases())) {
                 if (found.isKeyEntry(alias)) {
                     store.setKeyEntry(
-                            alias,
-                            found.getKey(alias, password),
-                            NO_PASSWORD,
-                            found.getCertificateChain(alias));
+                            alias, found.getKey(alias, password), NO_PASSWORD, found.getCertificateChain(alias));
                 }
             }
             if (store.size() == 0) {
@@ -128,9 +119,7 @@ public record TlsFiles(
             throw new IOException(
                     file
                             + ": "
-                            + (isPassword
-                                    ? "its password is another"
-                                    : "neither PEM nor PKCS #12: " + e.getMessage()),
+                            + (isPassword ? "its password is another" : "neither PEM nor PKCS #12: " + e.getMessage()),
                     e);
         }
     }
@@ -142,13 +131,12 @@ public record TlsFiles(
             return false;
         }
         try {
-            Signature signature =
-                    Signature.getInstance(
-                            switch (kind) {
-                                case "RSA" -> "SHA256withRSA";
-                                case "EC" -> "SHA256withECDSA";
-                                default -> kind;
-                            });
+            Signature signature = Signature.getInstance(
+                    switch (kind) {
+                        case "RSA" -> "SHA256withRSA";
+                        case "EC" -> "SHA256withECDSA";
+                        default -> kind;
+                    });
             signature.initSign(key);
             signature.update(new byte[1]);
             byte[] signed = signature.sign();
@@ -190,8 +178,7 @@ public record TlsFiles(
 
     private static TrustManagerFactory factory(@org.jspecify.annotations.Nullable KeyStore store)
             throws GeneralSecurityException {
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return factory;
     }

@@ -34,8 +34,7 @@ public final class AuthClient {
 
     /** Whether authentication is on. */
     public Reply<Boolean> isEnabled() throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.get("/v2/auth/enable"), answer -> answer.json(AuthCodec::enabled));
+        return failover.ask(Request.get("/v2/auth/enable"), answer -> answer.json(AuthCodec::enabled));
     }
 
     /** Switches authentication on; refused without a user {@code root}, and when it is on. */
@@ -63,28 +62,24 @@ public final class AuthClient {
      *
      * @param password not empty
      */
-    public Reply<Put> putUser(String name, String password)
-            throws EtcdException, InterruptedException {
+    public Reply<Put> putUser(String name, String password) throws EtcdException, InterruptedException {
         return putPassword(name, AuthCodec.userWithPassword(name, password));
     }
 
     /** Gives an existing user another password. */
-    public Reply<Put> changePassword(String name, String password)
-            throws EtcdException, InterruptedException {
+    public Reply<Put> changePassword(String name, String password) throws EtcdException, InterruptedException {
         return putPassword(name, AuthCodec.userWithNewPassword(name, password));
     }
 
     /** Gives a user roles, which need not exist; refused when it has one of them. */
-    public Reply<User> grantRoles(String name, List<String> roles)
-            throws EtcdException, InterruptedException {
+    public Reply<User> grantRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)),
                 answer -> answer.json(AuthCodec::user));
     }
 
     /** Takes roles from a user; refused when it does not have one of them. */
-    public Reply<User> revokeRoles(String name, List<String> roles)
-            throws EtcdException, InterruptedException {
+    public Reply<User> revokeRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)),
                 answer -> answer.json(AuthCodec::user));
@@ -92,8 +87,7 @@ public final class AuthClient {
 
     /** Removes a user. */
     public Reply<String> removeUser(String name) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.of(Request.Method.DELETE, userPath(name)), answer -> removed(answer, name));
+        return failover.ask(Request.of(Request.Method.DELETE, userPath(name)), answer -> removed(answer, name));
     }
 
     /** All roles, in the order of their names; {@code root} is always one. */
@@ -108,9 +102,7 @@ public final class AuthClient {
 
     /** Creates a role that allows nothing; refused when there is one of that name. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
-        return failover.ask(
-                put(rolePath(name), AuthCodec.emptyRole(name)),
-                answer -> answer.json(AuthCodec::role));
+        return failover.ask(put(rolePath(name), AuthCodec.emptyRole(name)), answer -> answer.json(AuthCodec::role));
     }
 
     /** Gives a role permissions; refused when it has one of them. */
@@ -131,28 +123,21 @@ public final class AuthClient {
 
     /** Removes a role; users keep its name. */
     public Reply<String> removeRole(String name) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.of(Request.Method.DELETE, rolePath(name)), answer -> removed(answer, name));
+        return failover.ask(Request.of(Request.Method.DELETE, rolePath(name)), answer -> removed(answer, name));
     }
 
-    private Reply<Put> putPassword(String name, String json)
-            throws EtcdException, InterruptedException {
-        return failover.ask(
-                put(userPath(name), json),
-                answer -> {
-                    answer.text();
-                    return answer.status() == CREATED ? Put.CREATED : Put.CHANGED;
-                });
+    private Reply<Put> putPassword(String name, String json) throws EtcdException, InterruptedException {
+        return failover.ask(put(userPath(name), json), answer -> {
+            answer.text();
+            return answer.status() == CREATED ? Put.CREATED : Put.CHANGED;
+        });
     }
 
-    private Reply<Boolean> switchTo(Request.Method method)
-            throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.of(method, "/v2/auth/enable"),
-                answer -> {
-                    answer.text();
-                    return method == Request.Method.PUT;
-                });
+    private Reply<Boolean> switchTo(Request.Method method) throws EtcdException, InterruptedException {
+        return failover.ask(Request.of(method, "/v2/auth/enable"), answer -> {
+            answer.text();
+            return method == Request.Method.PUT;
+        });
     }
 
     private static Request put(String path, String json) {

@@ -26,98 +26,79 @@ final class AuthCodec {
     private AuthCodec() {}
 
     static boolean enabled(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    boolean enabled;
-                };
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("enabled")) {
-                        draft.enabled = p.currentToken() == JsonToken.VALUE_TRUE;
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            boolean enabled;
+        };
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("enabled")) {
+                draft.enabled = p.currentToken() == JsonToken.VALUE_TRUE;
+            } else {
+                p.skipChildren();
+            }
+        });
         return draft.enabled;
     }
 
     static List<User> users(JsonParser parser) throws IOException {
         List<User> users = new ArrayList<>();
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("users")) {
-                        users.addAll(JsonBody.array(p, AuthCodec::user));
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("users")) {
+                users.addAll(JsonBody.array(p, AuthCodec::user));
+            } else {
+                p.skipChildren();
+            }
+        });
         return users;
     }
 
     /** A user, whose roles are names after a change and whole roles when asked for. */
     static User user(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    String name = "";
-                    List<String> roles = List.of();
-                };
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    switch (name) {
-                        case "user" -> draft.name = JsonBody.string(p);
-                        case "roles" -> draft.roles = JsonBody.array(p, AuthCodec::roleName);
-                        default -> p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            String name = "";
+            List<String> roles = List.of();
+        };
+        JsonBody.object(parser, (name, p) -> {
+            switch (name) {
+                case "user" -> draft.name = JsonBody.string(p);
+                case "roles" -> draft.roles = JsonBody.array(p, AuthCodec::roleName);
+                default -> p.skipChildren();
+            }
+        });
         return new User(draft.name, draft.roles);
     }
 
     static List<AuthRole> roles(JsonParser parser) throws IOException {
         List<AuthRole> roles = new ArrayList<>();
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("roles")) {
-                        roles.addAll(JsonBody.array(p, AuthCodec::role));
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("roles")) {
+                roles.addAll(JsonBody.array(p, AuthCodec::role));
+            } else {
+                p.skipChildren();
+            }
+        });
         return roles;
     }
 
     static AuthRole role(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    String name = "";
-                    List<String> read = List.of();
-                    List<String> write = List.of();
-                };
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    switch (name) {
-                        case "role" -> draft.name = JsonBody.string(p);
-                        case "permissions" ->
-                                keys(
-                                        p,
-                                        (field, q) -> {
-                                            switch (field) {
-                                                case "read" ->
-                                                        draft.read =
-                                                                JsonBody.array(q, JsonBody::string);
-                                                case "write" ->
-                                                        draft.write =
-                                                                JsonBody.array(q, JsonBody::string);
-                                                default -> q.skipChildren();
-                                            }
-                                        });
-                        default -> p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            String name = "";
+            List<String> read = List.of();
+            List<String> write = List.of();
+        };
+        JsonBody.object(parser, (name, p) -> {
+            switch (name) {
+                case "role" -> draft.name = JsonBody.string(p);
+                case "permissions" ->
+                    keys(p, (field, q) -> {
+                        switch (field) {
+                            case "read" -> draft.read = JsonBody.array(q, JsonBody::string);
+                            case "write" -> draft.write = JsonBody.array(q, JsonBody::string);
+                            default -> q.skipChildren();
+                        }
+                    });
+                default -> p.skipChildren();
+            }
+        });
         return new AuthRole(draft.name, draft.read, draft.write);
     }
 
@@ -160,16 +141,14 @@ final class AuthCodec {
 
     /** A change of what a role allows; the field is {@code grant} or {@code revoke}. */
     static String roleChange(String name, String field, Access access, List<String> patterns) {
-        List<String> read =
-                switch (access) {
-                    case READ, READ_WRITE -> patterns;
-                    case WRITE -> List.of();
-                };
-        List<String> write =
-                switch (access) {
-                    case WRITE, READ_WRITE -> patterns;
-                    case READ -> List.of();
-                };
+        List<String> read = switch (access) {
+            case READ, READ_WRITE -> patterns;
+            case WRITE -> List.of();
+        };
+        List<String> write = switch (access) {
+            case WRITE, READ_WRITE -> patterns;
+            case READ -> List.of();
+        };
         return object(json -> {
             json.writeStringProperty("role", name);
             permissions(json, "permissions", List.of(), List.of());
@@ -185,19 +164,16 @@ final class AuthCodec {
 
     /** The object in {@code {"kv":{…}}}. */
     private static void keys(JsonParser parser, JsonBody.Field field) throws IOException {
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("kv")) {
-                        JsonBody.object(p, field);
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("kv")) {
+                JsonBody.object(p, field);
+            } else {
+                p.skipChildren();
+            }
+        });
     }
 
-    private static void permissions(
-            JsonGenerator json, String field, List<String> read, List<String> write) {
+    private static void permissions(JsonGenerator json, String field, List<String> read, List<String> write) {
         json.writeObjectPropertyStart(field);
         json.writeObjectPropertyStart("kv");
         strings(json, "read", read);

@@ -26,38 +26,32 @@ final class ClusterCodec {
 
     static List<Member> members(JsonParser parser) throws IOException {
         List<Member> members = new ArrayList<>();
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("members")) {
-                        members.addAll(JsonBody.array(p, ClusterCodec::member));
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("members")) {
+                members.addAll(JsonBody.array(p, ClusterCodec::member));
+            } else {
+                p.skipChildren();
+            }
+        });
         return members;
     }
 
     static Member member(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    String id = "";
-                    String name = "";
-                    List<URI> peerUrls = List.of();
-                    List<URI> clientUrls = List.of();
-                };
-        JsonBody.object(
-                parser,
-                (field, p) -> {
-                    switch (field) {
-                        case "id" -> draft.id = JsonBody.string(p);
-                        case "name" -> draft.name = JsonBody.string(p);
-                        case "peerURLs" -> draft.peerUrls = JsonBody.array(p, ClusterCodec::uri);
-                        case "clientURLs" ->
-                                draft.clientUrls = JsonBody.array(p, ClusterCodec::uri);
-                        default -> p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            String id = "";
+            String name = "";
+            List<URI> peerUrls = List.of();
+            List<URI> clientUrls = List.of();
+        };
+        JsonBody.object(parser, (field, p) -> {
+            switch (field) {
+                case "id" -> draft.id = JsonBody.string(p);
+                case "name" -> draft.name = JsonBody.string(p);
+                case "peerURLs" -> draft.peerUrls = JsonBody.array(p, ClusterCodec::uri);
+                case "clientURLs" -> draft.clientUrls = JsonBody.array(p, ClusterCodec::uri);
+                default -> p.skipChildren();
+            }
+        });
         if (draft.id.isEmpty()) {
             throw new MalformedException("a member without an ID");
         }
@@ -78,62 +72,46 @@ final class ClusterCodec {
     }
 
     static MemberStats stats(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    String id = "";
-                    String name = "";
-                    MemberStats.Role role = MemberStats.Role.FOLLOWER;
-                    Optional<Instant> startTime = Optional.empty();
-                    Optional<String> leaderId = Optional.empty();
-                    Optional<Instant> leaderSince = Optional.empty();
-                };
-        JsonBody.object(
-                parser,
-                (field, p) -> {
-                    switch (field) {
-                        case "id" -> draft.id = JsonBody.string(p);
-                        case "name" -> draft.name = JsonBody.string(p);
-                        case "state" -> draft.role = role(JsonBody.string(p));
-                        case "startTime" -> draft.startTime = time(p);
-                        case "leaderInfo" ->
-                                JsonBody.object(
-                                        p,
-                                        (inner, q) -> {
-                                            switch (inner) {
-                                                case "leader" ->
-                                                        draft.leaderId =
-                                                                leaderId(JsonBody.string(q));
-                                                case "startTime" -> draft.leaderSince = time(q);
-                                                default -> q.skipChildren();
-                                            }
-                                        });
-                        default -> p.skipChildren();
-                    }
-                });
-        return new MemberStats(
-                draft.id,
-                draft.name,
-                draft.role,
-                draft.startTime,
-                draft.leaderId,
-                draft.leaderSince);
+        var draft = new Object() {
+            String id = "";
+            String name = "";
+            MemberStats.Role role = MemberStats.Role.FOLLOWER;
+            Optional<Instant> startTime = Optional.empty();
+            Optional<String> leaderId = Optional.empty();
+            Optional<Instant> leaderSince = Optional.empty();
+        };
+        JsonBody.object(parser, (field, p) -> {
+            switch (field) {
+                case "id" -> draft.id = JsonBody.string(p);
+                case "name" -> draft.name = JsonBody.string(p);
+                case "state" -> draft.role = role(JsonBody.string(p));
+                case "startTime" -> draft.startTime = time(p);
+                case "leaderInfo" ->
+                    JsonBody.object(p, (inner, q) -> {
+                        switch (inner) {
+                            case "leader" -> draft.leaderId = leaderId(JsonBody.string(q));
+                            case "startTime" -> draft.leaderSince = time(q);
+                            default -> q.skipChildren();
+                        }
+                    });
+                default -> p.skipChildren();
+            }
+        });
+        return new MemberStats(draft.id, draft.name, draft.role, draft.startTime, draft.leaderId, draft.leaderSince);
     }
 
     static ServerVersion version(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    String server = "";
-                    String cluster = "";
-                };
-        JsonBody.object(
-                parser,
-                (field, p) -> {
-                    switch (field) {
-                        case "etcdserver" -> draft.server = JsonBody.string(p);
-                        case "etcdcluster" -> draft.cluster = JsonBody.string(p);
-                        default -> p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            String server = "";
+            String cluster = "";
+        };
+        JsonBody.object(parser, (field, p) -> {
+            switch (field) {
+                case "etcdserver" -> draft.server = JsonBody.string(p);
+                case "etcdcluster" -> draft.cluster = JsonBody.string(p);
+                default -> p.skipChildren();
+            }
+        });
         return new ServerVersion(draft.server, draft.cluster);
     }
 
@@ -157,8 +135,7 @@ final class ClusterCodec {
 
     /** A zero time of Go (year 1) stands for none. */
     private static Optional<Instant> time(JsonParser parser) throws IOException {
-        return Optional.of(KeysCodec.instant(JsonBody.string(parser)))
-                .filter(t -> t.getEpochSecond() > 0);
+        return Optional.of(KeysCodec.instant(JsonBody.string(parser))).filter(t -> t.getEpochSecond() > 0);
     }
 
     /** Without a leader it is empty, or 0 in hexadecimal. */

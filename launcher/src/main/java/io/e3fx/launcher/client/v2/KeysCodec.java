@@ -26,29 +26,28 @@ public final class KeysCodec {
 
     /** An answer or a watch's line: {@code {"action":..,"node":{..},"prevNode":{..}}}. */
     static Event event(JsonParser parser) throws IOException {
-        var draft =
-                new Object() {
-                    @Nullable Action action;
-                    @Nullable KeyNode node;
-                    @Nullable KeyNode prevNode;
-                };
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    switch (name) {
-                        case "action" -> {
-                            String word = JsonBody.string(p);
-                            draft.action =
-                                    Action.ofWireName(word)
-                                            .orElseThrow(() ->
-                                                    new MalformedException(
-                                                            "unknown action: " + word));
-                        }
-                        case "node" -> draft.node = node(p);
-                        case "prevNode" -> draft.prevNode = node(p);
-                        default -> p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            @Nullable
+            Action action;
+
+            @Nullable
+            KeyNode node;
+
+            @Nullable
+            KeyNode prevNode;
+        };
+        JsonBody.object(parser, (name, p) -> {
+            switch (name) {
+                case "action" -> {
+                    String word = JsonBody.string(p);
+                    draft.action = Action.ofWireName(word)
+                            .orElseThrow(() -> new MalformedException("unknown action: " + word));
+                }
+                case "node" -> draft.node = node(p);
+                case "prevNode" -> draft.prevNode = node(p);
+                default -> p.skipChildren();
+            }
+        });
         if (draft.action == null || draft.node == null) {
             throw new MalformedException("not the JSON of the v2 API: no action or no node");
         }
@@ -57,19 +56,17 @@ public final class KeysCodec {
 
     /** The answer to the reading of a directory, whose children are handed over one by one instead of being kept. */
     static KeyNode listing(JsonParser parser, Consumer<KeyNode> children) throws IOException {
-        var draft =
-                new Object() {
-                    @Nullable KeyNode node;
-                };
-        JsonBody.object(
-                parser,
-                (name, p) -> {
-                    if (name.equals("node")) {
-                        draft.node = node(p, children);
-                    } else {
-                        p.skipChildren();
-                    }
-                });
+        var draft = new Object() {
+            @Nullable
+            KeyNode node;
+        };
+        JsonBody.object(parser, (name, p) -> {
+            if (name.equals("node")) {
+                draft.node = node(p, children);
+            } else {
+                p.skipChildren();
+            }
+        });
         if (draft.node == null) {
             throw new MalformedException("not the JSON of the v2 API: no node");
         }
@@ -117,9 +114,7 @@ public final class KeysCodec {
                 }
                 case END_ARRAY -> {}
                 case null -> throw new MalformedException("the JSON ends too early");
-                default ->
-                        throw new MalformedException(
-                                "not the JSON of the v2 API: a node that is none");
+                default -> throw new MalformedException("not the JSON of the v2 API: a node that is none");
             }
         }
     }
@@ -165,8 +160,7 @@ public final class KeysCodec {
         }
 
         KeyNode build() {
-            return new KeyNode(
-                    key, value, directory, expiration, ttl, nodes, modifiedIndex, createdIndex);
+            return new KeyNode(key, value, directory, expiration, ttl, nodes, modifiedIndex, createdIndex);
         }
     }
 }

@@ -26,8 +26,7 @@ record LongPoll(Failover failover) {
     private static final int MAX_SHORT_WATCHES = 5;
 
     /** See {@link V2Client#poll}. */
-    Reply<Optional<Event>> poll(Watch watch, Duration maxWait)
-            throws EtcdException, InterruptedException {
+    Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         try (Answer answer = failover.open(request(watch))) {
             answer.body().idleTimeout(Optional.of(maxWait));
             JsonLines<Event> lines = new JsonLines<>(answer, KeysCodec::event);
@@ -80,8 +79,7 @@ record LongPoll(Failover failover) {
 
     /** The request of a watch, for one event. */
     static Request request(Watch watch) {
-        Request request =
-                Request.ofDirectory(Request.Method.GET, watch.key()).query("wait", "true");
+        Request request = Request.ofDirectory(Request.Method.GET, watch.key()).query("wait", "true");
         if (watch.scope() == Watch.Scope.SUBTREE) {
             request = request.query("recursive", "true");
         }
@@ -90,8 +88,7 @@ record LongPoll(Failover failover) {
                 : request;
     }
 
-    private static UnavailableException lost(Answer answer, IOException e)
-            throws InterruptedException {
+    private static UnavailableException lost(Answer answer, IOException e) throws InterruptedException {
         if (EndpointRotation.isInterruption(e)) {
             throw EndpointRotation.interruption(e);
         }

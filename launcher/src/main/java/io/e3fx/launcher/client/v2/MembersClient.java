@@ -48,12 +48,9 @@ public final class MembersClient {
      * @param id of the member; refused with HTTP status 404 when there is none
      * @param peerUrls all of them, at least one; refused with HTTP status 409 when another member has one
      */
-    public Reply<String> update(String id, List<URI> peerUrls)
-            throws EtcdException, InterruptedException {
+    public Reply<String> update(String id, List<URI> peerUrls) throws EtcdException, InterruptedException {
         return failover.ask(
-                Request.of(Request.Method.PUT, "/v2/members/" + id)
-                        .json(ClusterCodec.peers(peerUrls)),
-                answer -> {
+                Request.of(Request.Method.PUT, "/v2/members/" + id).json(ClusterCodec.peers(peerUrls)), answer -> {
                     answer.text();
                     return id;
                 });
@@ -66,9 +63,7 @@ public final class MembersClient {
      */
     public Reply<Removal> remove(String id) throws EtcdException, InterruptedException {
         return failover.ask(
-                Request.of(Request.Method.DELETE, "/v2/members/" + id),
-                status -> status == GONE,
-                answer -> {
+                Request.of(Request.Method.DELETE, "/v2/members/" + id), status -> status == GONE, answer -> {
                     answer.text();
                     return answer.isSuccess() ? Removal.REMOVED : Removal.WAS_REMOVED;
                 });

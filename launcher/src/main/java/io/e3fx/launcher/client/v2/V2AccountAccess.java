@@ -74,35 +74,29 @@ final class V2AccountAccess implements AccountAccess {
         return switch (keys) {
             case Keys.Key(String name) -> name;
             case Keys.Prefix(String start) -> start + ALL_THAT_BEGIN_SO;
-            case Keys.Range _ ->
-                    throw new IllegalArgumentException("the v2 API knows no ranges: " + keys);
+            case Keys.Range _ -> throw new IllegalArgumentException("the v2 API knows no ranges: " + keys);
         };
     }
 
     @Override
     public void apply(AccountChange change) throws EtcdException, InterruptedException {
-        var _ =
-                switch (change) {
-                    case AccountChange.Enable() -> auth.enable();
-                    case AccountChange.Disable() -> auth.disable();
-                    case AccountChange.AddUser(var user) -> {
-                        refuseIfThere(user.user());
-                        yield auth.putUser(user.user(), user.password());
-                    }
-                    case AccountChange.SetPassword(var user) ->
-                            auth.changePassword(user.user(), user.password());
-                    case AccountChange.RemoveUser(String name) -> auth.removeUser(name);
-                    case AccountChange.GrantRole(String user, String role) -> grant(user, role);
-                    case AccountChange.RevokeRole(String user, String role) ->
-                            auth.revokeRoles(user, List.of(role));
-                    case AccountChange.AddRole(String name) -> auth.createRole(name);
-                    case AccountChange.RemoveRole(String name) -> auth.removeRole(name);
-                    case AccountChange.Allow(String role, Permission permission) ->
-                            allow(role, permission);
-                    case AccountChange.Forbid(String role, Permission permission) ->
-                            auth.revoke(
-                                    role, permission.access(), List.of(pattern(permission.keys())));
-                };
+        var _ = switch (change) {
+            case AccountChange.Enable() -> auth.enable();
+            case AccountChange.Disable() -> auth.disable();
+            case AccountChange.AddUser(var user) -> {
+                refuseIfThere(user.user());
+                yield auth.putUser(user.user(), user.password());
+            }
+            case AccountChange.SetPassword(var user) -> auth.changePassword(user.user(), user.password());
+            case AccountChange.RemoveUser(String name) -> auth.removeUser(name);
+            case AccountChange.GrantRole(String user, String role) -> grant(user, role);
+            case AccountChange.RevokeRole(String user, String role) -> auth.revokeRoles(user, List.of(role));
+            case AccountChange.AddRole(String name) -> auth.createRole(name);
+            case AccountChange.RemoveRole(String name) -> auth.removeRole(name);
+            case AccountChange.Allow(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.Forbid(String role, Permission permission) ->
+                auth.revoke(role, permission.access(), List.of(pattern(permission.keys())));
+        };
     }
 
     /** Refuses a name that is taken: members would change that user's password. */
@@ -126,8 +120,7 @@ final class V2AccountAccess implements AccountAccess {
     }
 
     /** Members only add to what a role may do with keys, and refuse what it may already. */
-    private Reply<AuthRole> allow(String name, Permission permission)
-            throws EtcdException, InterruptedException {
+    private Reply<AuthRole> allow(String name, Permission permission) throws EtcdException, InterruptedException {
         String pattern = pattern(permission.keys());
         Reply<AuthRole> role = auth.role(name);
         boolean isRead = role.value().read().contains(pattern);

@@ -67,8 +67,7 @@ public final class V2Client implements ClusterClient {
 
     /** A client of one e3fx member that presents its admin token, which permits membership changes while auth is enabled. */
     public static V2Client withAdminToken(Endpoint member, String token) {
-        Transport transport =
-                new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
+        Transport transport = new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
         return new V2Client(List.of(member), transport, true);
     }
 
@@ -101,18 +100,16 @@ public final class V2Client implements ClusterClient {
         return failover.ask(
                         request.request(),
                         _ -> true,
-                        answer ->
-                                new RawReply(
-                                        answer.endpoint(),
-                                        answer.status(),
-                                        answer.headers().map(),
-                                        answer.text()))
+                        answer -> new RawReply(
+                                answer.endpoint(),
+                                answer.status(),
+                                answer.headers().map(),
+                                answer.text()))
                 .value();
     }
 
     /** Reads a key, or a directory with its visible children. */
-    public Reply<KeyNode> get(String key, ReadOption... options)
-            throws EtcdException, InterruptedException {
+    public Reply<KeyNode> get(String key, ReadOption... options) throws EtcdException, InterruptedException {
         Request request = Request.ofKey(Request.Method.GET, key);
         for (ReadOption option : Arrays.asList(options)) {
             request = request.query(option.parameter(), "true");
@@ -121,26 +118,19 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<KeyNode> list(String directory, Listing listing)
-            throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.ofDirectory(Request.Method.GET, directory),
-                answer -> {
-                    listing.begin();
-                    return answer.json(
-                            listing::received, parser -> KeysCodec.listing(parser, listing::child));
-                });
+    public Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException {
+        return failover.ask(Request.ofDirectory(Request.Method.GET, directory), answer -> {
+            listing.begin();
+            return answer.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
+        });
     }
 
     @Override
     public Reply<Boolean> exists(String key) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.ofDirectory(Request.Method.HEAD, key),
-                status -> status == NOT_FOUND,
-                answer -> {
-                    answer.text();
-                    return answer.isSuccess();
-                });
+        return failover.ask(Request.ofDirectory(Request.Method.HEAD, key), status -> status == NOT_FOUND, answer -> {
+            answer.text();
+            return answer.isSuccess();
+        });
     }
 
     /** Creates or replaces a key that lives for ever. */
@@ -149,14 +139,12 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Creates or replaces a key; {@link Ttl#NONE} ends an earlier time to live. */
-    public Reply<Event> set(String key, String value, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> set(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.PUT, key).form("value", value), ttl);
     }
 
     /** Creates a key; error {@link ErrorCode#KEY_EXISTS} when there is anything of that name. */
-    public Reply<Event> create(String key, String value, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> create(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "false")
@@ -165,8 +153,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Changes a key's value; error {@link ErrorCode#KEY_NOT_FOUND} when there is none. */
-    public Reply<Event> update(String key, String value, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> update(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "true")
@@ -175,8 +162,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Gives an existing key a new time and leaves its value; no watcher is told. */
-    public Reply<Event> refresh(String key, Ttl.Seconds ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> refresh(String key, Ttl.Seconds ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "true")
@@ -212,8 +198,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Removes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
-    public Reply<Event> compareAndDelete(String key, Condition condition)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> compareAndDelete(String key, Condition condition) throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.DELETE, key, condition));
     }
 
@@ -231,14 +216,12 @@ public final class V2Client implements ClusterClient {
     /**
      * Creates a directory in the place of what was there; error {@link ErrorCode#NOT_A_FILE} when that is a directory.
      */
-    public Reply<Event> setDirectory(String key, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> setDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key), ttl);
     }
 
     /** Gives an existing directory a time to live, or takes it away. */
-    public Reply<Event> updateDirectory(String key, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    public Reply<Event> updateDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key).query("prevExist", "true"), ttl);
     }
 
@@ -250,8 +233,7 @@ public final class V2Client implements ClusterClient {
      * @param maxWait how long to wait once the member has begun to answer
      * @return absent when nothing came in time; its {@code etcdIndex} is that of the beginning
      */
-    public Reply<Optional<Event>> poll(Watch watch, Duration maxWait)
-            throws EtcdException, InterruptedException {
+    public Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         return new LongPoll(failover).poll(watch, maxWait);
     }
 
@@ -273,8 +255,9 @@ public final class V2Client implements ClusterClient {
             case Write.Update w -> update(w.key(), w.value(), w.ttl());
             case Write.Swap w -> compareAndSwap(w.key(), w.value(), w.condition(), w.ttl());
             case Write.CreateInOrder w -> createInOrder(w.key(), w.value(), w.ttl());
-            case Write.Refresh w when w.condition().isPresent() ->
-                    refresh(w.key(), w.ttl(), w.condition().get());
+            case Write.Refresh w
+            when w.condition().isPresent() ->
+                refresh(w.key(), w.ttl(), w.condition().get());
             case Write.Refresh w -> refresh(w.key(), w.ttl());
             case Write.CreateDirectory w -> mkdir(w.key(), w.ttl());
             case Write.SetDirectory w -> setDirectory(w.key(), w.ttl());
@@ -282,8 +265,9 @@ public final class V2Client implements ClusterClient {
             case Write.Delete w -> delete(w.key());
             case Write.DeleteIf w -> compareAndDelete(w.key(), w.condition());
             case Write.DeleteDirectory w -> deleteDirectory(w.key());
-            case Write.DeleteTree w when w.maxRevision().isPresent() ->
-                    throw new IllegalArgumentException("the v2 API cannot compare a directory");
+            case Write.DeleteTree w
+            when w.maxRevision().isPresent() ->
+                throw new IllegalArgumentException("the v2 API cannot compare a directory");
             case Write.DeleteTree w -> deleteRecursively(w.key());
         };
     }
@@ -301,16 +285,14 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public WatchStream follow(String directory, long since)
-            throws EtcdException, InterruptedException {
+    public WatchStream follow(String directory, long since) throws EtcdException, InterruptedException {
         WatchStream stream = stream(Watch.subtree(directory));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }
 
     /** Opens a watch that stays open. The caller closes it. */
     public WatchStream stream(Watch watch) throws EtcdException, InterruptedException {
-        return new HttpWatchStream(
-                failover.open(LongPoll.request(watch).query("stream", "true")), watch);
+        return new HttpWatchStream(failover.open(LongPoll.request(watch).query("stream", "true")), watch);
     }
 
     @Override
@@ -320,8 +302,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.get("/v2/members"), answer -> answer.json(ClusterCodec::members));
+        return failover.ask(Request.get("/v2/members"), answer -> answer.json(ClusterCodec::members));
     }
 
     /** The leader; absent when no endpoint that answers knows one. */
@@ -330,12 +311,8 @@ public final class V2Client implements ClusterClient {
         Optional<UnavailableException> failure = Optional.empty();
         for (Endpoint endpoint : endpoints()) {
             try {
-                Reply<Optional<Member>> reply =
-                        new Failover(List.of(endpoint), transport)
-                                .ask(
-                                        Request.get("/v2/members/leader"),
-                                        status -> status == UNAVAILABLE,
-                                        V2Client::leader);
+                Reply<Optional<Member>> reply = new Failover(List.of(endpoint), transport)
+                        .ask(Request.get("/v2/members/leader"), status -> status == UNAVAILABLE, V2Client::leader);
                 if (reply.value().isPresent()) {
                     return reply;
                 }
@@ -367,8 +344,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.get("/v2/stats/self"), answer -> answer.json(ClusterCodec::stats));
+        return failover.ask(Request.get("/v2/stats/self"), answer -> answer.json(ClusterCodec::stats));
     }
 
     /** The version of the member that answers. */
@@ -379,9 +355,7 @@ public final class V2Client implements ClusterClient {
     /** Whether the member that answers is in touch with a leader. That the v3 store is full does not count: v2 goes on. */
     public Reply<Health> health() throws EtcdException, InterruptedException {
         return failover.ask(
-                Request.get("/health").query("exclude", "NOSPACE"),
-                status -> status == UNAVAILABLE,
-                answer -> {
+                Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, answer -> {
                     answer.text();
                     return answer.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY;
                 });
@@ -391,10 +365,9 @@ public final class V2Client implements ClusterClient {
     public Reply<List<String>> machines() throws EtcdException, InterruptedException {
         return failover.ask(
                 Request.get("/v2/machines"),
-                answer ->
-                        Arrays.stream(answer.text().split(", "))
-                                .filter(url -> !url.isEmpty())
-                                .toList());
+                answer -> Arrays.stream(answer.text().split(", "))
+                        .filter(url -> !url.isEmpty())
+                        .toList());
     }
 
     @Override
@@ -411,19 +384,16 @@ public final class V2Client implements ClusterClient {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    JsonBody.read(new ByteArrayInputStream(bytes), bytes.length, KeysCodec::event));
+            return Optional.of(JsonBody.read(new ByteArrayInputStream(bytes), bytes.length, KeysCodec::event));
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
-    private Reply<Event> write(Request request, Ttl ttl)
-            throws EtcdException, InterruptedException {
-        return write(
-                ttl.time()
-                        .map(time -> request.form("ttl", Long.toString(time.seconds())))
-                        .orElseGet(request::withForm));
+    private Reply<Event> write(Request request, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(ttl.time()
+                .map(time -> request.form("ttl", Long.toString(time.seconds())))
+                .orElseGet(request::withForm));
     }
 
     private Reply<Event> write(Request request) throws EtcdException, InterruptedException {
@@ -437,7 +407,8 @@ public final class V2Client implements ClusterClient {
     private static Request conditional(Request.Method method, String key, Condition condition) {
         Request request = Request.ofKey(method, key);
         if (condition.prevIndex().isPresent()) {
-            request = request.query("prevIndex", Long.toString(condition.prevIndex().getAsLong()));
+            request = request.query(
+                    "prevIndex", Long.toString(condition.prevIndex().getAsLong()));
         }
         return condition.prevValue().isPresent()
                 ? request.query("prevValue", condition.prevValue().get())

@@ -38,8 +38,7 @@ record ByteRange(ByteString from, ByteString end) {
             return only(key);
         }
         return new ByteRange(
-                key.equals(ZERO) ? ByteString.EMPTY : key,
-                rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
+                key.equals(ZERO) ? ByteString.EMPTY : key, rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
     }
 
     /** One key. */
@@ -78,8 +77,7 @@ record ByteRange(ByteString from, ByteString end) {
 
     /** This range and one that it touches, as one range. */
     ByteRange with(ByteRange later) {
-        boolean isLonger =
-                !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
+        boolean isLonger = !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
         return isLonger ? new ByteRange(from, later.end) : this;
     }
 
@@ -87,9 +85,7 @@ record ByteRange(ByteString from, ByteString end) {
     Optional<ByteRange> and(ByteRange other) {
         ByteString first = ORDER.compare(from, other.from) >= 0 ? from : other.from;
         ByteString last =
-                end.isEmpty() || (!other.end.isEmpty() && ORDER.compare(other.end, end) < 0)
-                        ? other.end
-                        : end;
+                end.isEmpty() || (!other.end.isEmpty() && ORDER.compare(other.end, end) < 0) ? other.end : end;
         boolean isEmpty = !last.isEmpty() && ORDER.compare(first, last) >= 0;
         return isEmpty ? Optional.empty() : Optional.of(new ByteRange(first, last));
     }

@@ -43,11 +43,7 @@ final class ChangeStream implements WatchStream {
      * @param calls to the member that is watched
      * @param directories that are shown somewhere; those that come and go are noted
      */
-    ChangeStream(
-            V3Calls calls,
-            Set<String> directories,
-            V3Calls.Opened<WatchResponse> opened,
-            Reply<Watch> start) {
+    ChangeStream(V3Calls calls, Set<String> directories, V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
         this.calls = calls;
         this.directories = directories;
         this.opened = opened;
@@ -93,8 +89,7 @@ final class ChangeStream implements WatchStream {
                         0,
                         endpoint);
             }
-            throw new UnavailableException(
-                    List.of(Attempt.of(endpoint, new IOException(refusal.text()))), refusal);
+            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(refusal.text()))), refusal);
         } catch (IOException e) {
             boolean isClosedHere = opened.answer().isClosed();
             close();
@@ -143,11 +138,10 @@ final class ChangeStream implements WatchStream {
             if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
                 continue;
             }
-            ready.add(
-                    Pairs.event(
-                            isShownAsDirectory ? KeyNames.own(path) : path,
-                            event,
-                            leases.left(event.getKv().getLease())));
+            ready.add(Pairs.event(
+                    isShownAsDirectory ? KeyNames.own(path) : path,
+                    event,
+                    leases.left(event.getKv().getLease())));
         }
         for (String directory : smaller) {
             dropEmpty(directory, revision);
@@ -159,21 +153,16 @@ final class ChangeStream implements WatchStream {
         if (!directory.equals(KeyNames.ROOT) && !directories.contains(directory)) {
             noteDirectories(directory, revision);
             directories.add(directory);
-            ready.add(
-                    new Event(
-                            Action.CREATE, Pairs.directory(directory, revision), Optional.empty()));
+            ready.add(new Event(Action.CREATE, Pairs.directory(directory, revision), Optional.empty()));
         }
     }
 
-    private void dropEmpty(String smaller, long revision)
-            throws EtcdException, InterruptedException {
+    private void dropEmpty(String smaller, long revision) throws EtcdException, InterruptedException {
         for (String directory = smaller;
                 directories.contains(directory) && isEmpty(directory);
                 directory = KeyNames.directory(directory)) {
             directories.remove(directory);
-            ready.add(
-                    new Event(
-                            Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
+            ready.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
             Optional<KeyValue> own = own(directory);
             if (own.isPresent()) {
                 KeyValue now = own.get().toBuilder().setModRevision(revision).build();
@@ -209,7 +198,9 @@ final class ChangeStream implements WatchStream {
                 : calls
                         .ask(
                                 V3Method.RANGE,
-                                RangeRequest.newBuilder().setKey(KeyNames.key(directory)).build())
+                                RangeRequest.newBuilder()
+                                        .setKey(KeyNames.key(directory))
+                                        .build())
                         .value()
                         .getKvsList()
                         .stream()

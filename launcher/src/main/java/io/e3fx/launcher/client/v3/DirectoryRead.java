@@ -74,8 +74,7 @@ final class DirectoryRead {
         int limit = FIRST_PAGE;
         boolean hasMore = true;
         while (hasMore && range.and(range.startingAt(next)).isPresent()) {
-            Reply<RangeResponse> reply =
-                    calls.ask(V3Method.RANGE, page(range.startingAt(next), limit));
+            Reply<RangeResponse> reply = calls.ask(V3Method.RANGE, page(range.startingAt(next), limit));
             RangeResponse page = reply.value();
             revision = revision == 0 ? page.getHeader().getRevision() : revision;
             bytes += page.getSerializedSize();
@@ -110,12 +109,9 @@ final class DirectoryRead {
         if (!few.isEmpty()) {
             TxnRequest.Builder questions = TxnRequest.newBuilder();
             for (KeyValue pair : few) {
-                questions.addSuccess(
-                        RequestOp.newBuilder()
-                                .setRequestRange(
-                                        RangeRequest.newBuilder()
-                                                .setKey(pair.getKey())
-                                                .setRevision(revision)));
+                questions.addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(
+                                RangeRequest.newBuilder().setKey(pair.getKey()).setRevision(revision)));
             }
             for (ResponseOp answer :
                     calls.ask(V3Method.READING_TXN, questions.build()).value().getResponsesList()) {

@@ -49,12 +49,11 @@ record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message
         }
         try {
             JsonObject json = JsonObject.parse(request.bodyText().orElse("{}"));
-            return Optional.of(
-                    new GatewayCall(
-                            request.path(),
-                            method.get(),
-                            request.isRead(),
-                            message(method.get().getInputType(), json)));
+            return Optional.of(new GatewayCall(
+                    request.path(),
+                    method.get(),
+                    request.isRead(),
+                    message(method.get().getInputType(), json)));
         } catch (IOException | IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -106,39 +105,32 @@ record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message
     private static Object value(FieldDescriptor field, Object value) {
         String text = value.toString();
         return switch (field.getJavaType()) {
-            case MESSAGE ->
-                    message(
-                            field.getMessageType(),
-                            value instanceof JsonObject part ? part : JsonObject.EMPTY);
+            case MESSAGE -> message(field.getMessageType(), value instanceof JsonObject part ? part : JsonObject.EMPTY);
             case BYTE_STRING -> ByteString.copyFrom(Base64.getDecoder().decode(text));
             case LONG -> text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
             case INT -> Integer.parseInt(text);
             case BOOLEAN -> Boolean.parseBoolean(text);
             case ENUM ->
-                    value instanceof Number number
-                            ? field.getEnumType()
-                                    .findValueByNumberCreatingIfUnknown(number.intValue())
-                            : Optional.ofNullable(field.getEnumType().findValueByName(text))
-                                    .orElseThrow(() -> new IllegalArgumentException(text));
+                value instanceof Number number
+                        ? field.getEnumType().findValueByNumberCreatingIfUnknown(number.intValue())
+                        : Optional.ofNullable(field.getEnumType().findValueByName(text))
+                                .orElseThrow(() -> new IllegalArgumentException(text));
             case STRING, FLOAT, DOUBLE -> text;
         };
     }
 
     /** Sends the call; of a stream it returns the first message. */
     RawReply send(V3Calls calls) throws EtcdException, InterruptedException {
-        V3Method<DynamicMessage> rpc =
-                new V3Method<>(
-                        "/" + method.getService().getFullName() + "/" + method.getName(),
-                        path,
-                        isRead,
-                        DynamicMessage.getDefaultInstance(method.getOutputType())
-                                .getParserForType(),
-                        GatewayCall::header);
+        V3Method<DynamicMessage> rpc = new V3Method<>(
+                "/" + method.getService().getFullName() + "/" + method.getName(),
+                path,
+                isRead,
+                DynamicMessage.getDefaultInstance(method.getOutputType()).getParserForType(),
+                GatewayCall::header);
         return reply(calls, rpc);
     }
 
-    private RawReply reply(V3Calls calls, V3Method<DynamicMessage> rpc)
-            throws EtcdException, InterruptedException {
+    private RawReply reply(V3Calls calls, V3Method<DynamicMessage> rpc) throws EtcdException, InterruptedException {
         Reply<DynamicMessage> reply;
         if (method.isServerStreaming()) {
             V3Calls.Opened<DynamicMessage> opened = calls.open(rpc, List.of(question));

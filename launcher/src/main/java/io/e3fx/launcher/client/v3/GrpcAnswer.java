@@ -29,8 +29,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
     private volatile boolean isClosed;
     private @Nullable WatchFragments fragments;
 
-    GrpcAnswer(
-            Request request, Response response, InputStream body, V3Method<A> rpc, long maxBytes) {
+    GrpcAnswer(Request request, Response response, InputStream body, V3Method<A> rpc, long maxBytes) {
         this.request = request;
         this.response = response;
         this.body = body;
@@ -79,8 +78,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
     /** The status stands behind the messages, or in the head where there are none. */
     private void checkStatus() throws IOException, GrpcException {
         HttpFields trailers = response.getTrailers();
-        HttpFields fields =
-                trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
+        HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
         String status = fields.get(STATUS);
         if (status == null) {
             throw new EOFException("the answer ended without a status");
@@ -88,8 +86,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         if (!status.equals("0")) {
             String message = Optional.ofNullable(fields.get("grpc-message")).orElse("");
             throw new GrpcException(
-                    Integer.parseInt(status),
-                    URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8));
+                    Integer.parseInt(status), URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8));
         }
     }
 

@@ -28,8 +28,7 @@ final class GrpcErrors {
      * @return for the caller of the client
      * @throws ServerFaultException when another endpoint may know better
      */
-    static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal)
-            throws ServerFaultException {
+    static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal) throws ServerFaultException {
         EtcdError error = error(httpStatus(refusal.status()), code(refusal), refusal.text(), "");
         return switch (refusal.status()) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
@@ -40,11 +39,11 @@ final class GrpcErrors {
             }
             // These do not say that a transaction was rejected: it may have been proposed.
             case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
-                    rpc.equals(V3Method.TXN) && !error.is(ErrorCode.UNAUTHORIZED)
-                            ? new OutcomeUnknownException(endpoint, error)
-                            : new RefusedException(error, endpoint);
+                rpc.equals(V3Method.TXN) && !error.is(ErrorCode.UNAUTHORIZED)
+                        ? new OutcomeUnknownException(endpoint, error)
+                        : new RefusedException(error, endpoint);
             case GrpcException.UNIMPLEMENTED ->
-                    new UnexpectedReplyException(endpoint, error.httpStatus(), refusal.text());
+                new UnexpectedReplyException(endpoint, error.httpStatus(), refusal.text());
             default -> new RefusedException(error, endpoint);
         };
     }
@@ -61,25 +60,19 @@ final class GrpcErrors {
     }
 
     /** A refusal for which the API has no status: the caller's condition does not hold. */
-    static RefusedException refused(
-            int code, String message, String path, long revision, Endpoint endpoint) {
-        EtcdError error =
-                new EtcdError(
-                        httpStatus(GrpcException.FAILED_PRECONDITION),
-                        OptionalInt.of(code),
-                        message,
-                        Optional.of(path),
-                        OptionalLong.of(revision));
+    static RefusedException refused(int code, String message, String path, long revision, Endpoint endpoint) {
+        EtcdError error = new EtcdError(
+                httpStatus(GrpcException.FAILED_PRECONDITION),
+                OptionalInt.of(code),
+                message,
+                Optional.of(path),
+                OptionalLong.of(revision));
         return new RefusedException(error, endpoint);
     }
 
     private static EtcdError error(int status, OptionalInt code, String message, String cause) {
         return new EtcdError(
-                status,
-                code,
-                message,
-                Optional.of(cause).filter(text -> !text.isEmpty()),
-                OptionalLong.empty());
+                status, code, message, Optional.of(cause).filter(text -> !text.isEmpty()), OptionalLong.empty());
     }
 
     private static OptionalInt code(GrpcException refusal) {
@@ -90,22 +83,18 @@ final class GrpcErrors {
         if (text.contains("has been compacted")) {
             return OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED);
         }
-        boolean isUnauthorized =
-                refusal.status() == GrpcException.PERMISSION_DENIED
-                        || refusal.status() == GrpcException.UNAUTHENTICATED
-                        || text.contains("permission denied")
-                        || text.contains("user name is empty")
-                        || text.contains("authentication failed");
+        boolean isUnauthorized = refusal.status() == GrpcException.PERMISSION_DENIED
+                || refusal.status() == GrpcException.UNAUTHENTICATED
+                || text.contains("permission denied")
+                || text.contains("user name is empty")
+                || text.contains("authentication failed");
         return isUnauthorized ? OptionalInt.of(ErrorCode.UNAUTHORIZED) : OptionalInt.empty();
     }
 
     /** The HTTP status of the JSON gateway. */
     private static int httpStatus(int status) {
         return switch (status) {
-            case GrpcException.INVALID_ARGUMENT,
-                    GrpcException.FAILED_PRECONDITION,
-                    GrpcException.OUT_OF_RANGE ->
-                    400;
+            case GrpcException.INVALID_ARGUMENT, GrpcException.FAILED_PRECONDITION, GrpcException.OUT_OF_RANGE -> 400;
             case GrpcException.UNAUTHENTICATED -> 401;
             case GrpcException.PERMISSION_DENIED -> 403;
             case GrpcException.NOT_FOUND -> 404;

@@ -103,13 +103,10 @@ final class GrpcTransport implements AutoCloseable {
     }
 
     /** Calls a method that answers with one message. */
-    <A extends Message> A ask(
-            Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
+    <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
-        try (GrpcAnswer<A> answer =
-                open(endpoint, rpc, List.of(question), token, limits.idleTimeout())) {
-            A message =
-                    answer.next().orElseThrow(() -> new EOFException("the answer has no message"));
+        try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), token, limits.idleTimeout())) {
+            A message = answer.next().orElseThrow(() -> new EOFException("the answer has no message"));
             if (answer.next().isPresent()) {
                 throw new IOException("the answer has more than one message");
             }
@@ -119,10 +116,7 @@ final class GrpcTransport implements AutoCloseable {
 
     /** Opens a call that answers with a stream of messages, until it is closed. */
     <A extends Message> GrpcAnswer<A> open(
-            Endpoint endpoint,
-            V3Method<A> rpc,
-            List<? extends Message> questions,
-            Optional<String> token)
+            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> questions, Optional<String> token)
             throws IOException, InterruptedException {
         return open(endpoint, rpc, questions, token, streamIdleTimeout);
     }
@@ -136,33 +130,27 @@ final class GrpcTransport implements AutoCloseable {
             throws IOException, InterruptedException {
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // The log must not show the user's password.
-        Optional<String> text =
-                questions.getFirst() instanceof AuthenticateRequest
-                        ? Optional.empty()
-                        : Optional.of(MessageJson.text(questions.getFirst()));
+        Optional<String> text = questions.getFirst() instanceof AuthenticateRequest
+                ? Optional.empty()
+                : Optional.of(MessageJson.text(questions.getFirst()));
         options.listener().sending("POST", shown, text);
         long began = System.nanoTime();
         OptionalInt status = OptionalInt.empty();
         Optional<String> problem = Optional.of("given up");
         try {
-            AsyncRequestContent content =
-                    new AsyncRequestContent(
-                            CONTENT_TYPE,
-                            questions.stream()
-                                    .map(GrpcTransport::framed)
-                                    .toArray(ByteBuffer[]::new));
+            AsyncRequestContent content = new AsyncRequestContent(
+                    CONTENT_TYPE, questions.stream().map(GrpcTransport::framed).toArray(ByteBuffer[]::new));
             if (idleTimeout.isPositive()) {
                 content.close();
             }
-            Request request =
-                    http.newRequest(URI.create(Transport.reachable(endpoint) + rpc.path()))
-                            .method(HttpMethod.POST)
-                            .idleTimeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
-                            .headers(fields -> {
-                                fields.put("te", "trailers");
-                                token.ifPresent(value -> fields.put("token", value));
-                            })
-                            .body(content);
+            Request request = http.newRequest(URI.create(Transport.reachable(endpoint) + rpc.path()))
+                    .method(HttpMethod.POST)
+                    .idleTimeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .headers(fields -> {
+                        fields.put("te", "trailers");
+                        token.ifPresent(value -> fields.put("token", value));
+                    })
+                    .body(content);
             GrpcAnswer<A> answer = send(request, rpc);
             status = OptionalInt.of(OK);
             problem = Optional.empty();
@@ -172,14 +160,8 @@ final class GrpcTransport implements AutoCloseable {
             throw e;
         } finally {
             options.listener()
-                    .ended(
-                            new Exchange(
-                                    "POST",
-                                    shown,
-                                    text,
-                                    Duration.ofNanos(System.nanoTime() - began),
-                                    status,
-                                    problem));
+                    .ended(new Exchange(
+                            "POST", shown, text, Duration.ofNanos(System.nanoTime() - began), status, problem));
         }
     }
 
@@ -197,15 +179,14 @@ final class GrpcTransport implements AutoCloseable {
         InputStreamResponseListener listener = new InputStreamResponseListener();
         request.send(listener);
         try {
-            Response response =
-                    listener.get(limits.answerTimeout().toMillis(), TimeUnit.MILLISECONDS);
-            String type = Optional.ofNullable(response.getHeaders().get("content-type")).orElse("");
+            Response response = listener.get(limits.answerTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            String type = Optional.ofNullable(response.getHeaders().get("content-type"))
+                    .orElse("");
             if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
                 var _ = request.abort(new IOException("no gRPC"));
                 throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
             }
-            return new GrpcAnswer<>(
-                    request, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
+            return new GrpcAnswer<>(request, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
         } catch (InterruptedException e) {
             var _ = request.abort(e);
             throw e;

@@ -24,9 +24,7 @@ public final class KeyCalls {
     /** Reads all keys below a directory. */
     public static RawRequest readBelow(String directory) {
         ByteRange below = ByteRange.below(KeyNames.prefix(directory));
-        return request(
-                "kv/range",
-                RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
+        return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
     }
 
     /** Tells what changes below a directory from now on. */
@@ -35,10 +33,9 @@ public final class KeyCalls {
         return request(
                 "watch",
                 WatchRequest.newBuilder()
-                        .setCreateRequest(
-                                WatchCreateRequest.newBuilder()
-                                        .setKey(below.key())
-                                        .setRangeEnd(below.rangeEnd())));
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(below.key())
+                                .setRangeEnd(below.rangeEnd())));
     }
 
     /**
@@ -49,17 +46,12 @@ public final class KeyCalls {
      */
     public static Optional<RawRequest> of(Write write) {
         long lease = -Transactions.seconds(write);
-        return Transactions.request(write, lease)
-                .map(transaction -> {
-                    // A deletion needs no comparison: its answer tells whether the key was there.
-                    boolean isPlain =
-                            transaction.getSuccessCount() == 1
-                                    && (transaction.getCompareCount() == 0
-                                            || write instanceof Write.Delete);
-                    return isPlain
-                            ? plain(transaction.getSuccess(0))
-                            : request("kv/txn", transaction.toBuilder());
-                });
+        return Transactions.request(write, lease).map(transaction -> {
+            // A deletion needs no comparison: its answer tells whether the key was there.
+            boolean isPlain = transaction.getSuccessCount() == 1
+                    && (transaction.getCompareCount() == 0 || write instanceof Write.Delete);
+            return isPlain ? plain(transaction.getSuccess(0)) : request("kv/txn", transaction.toBuilder());
+        });
     }
 
     private static RawRequest plain(RequestOp change) {

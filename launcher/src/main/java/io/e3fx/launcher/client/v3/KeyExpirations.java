@@ -35,12 +35,11 @@ final class KeyExpirations {
 
     private Optional<Duration> ask(long lease) throws EtcdException, InterruptedException {
         try {
-            long seconds =
-                    calls.ask(
-                                    V3Method.TIME_TO_LIVE,
-                                    LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
-                            .value()
-                            .getTTL();
+            long seconds = calls.ask(
+                            V3Method.TIME_TO_LIVE,
+                            LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
+                    .value()
+                    .getTTL();
             // etcd reports 0 in the last second, and less once the lease has expired.
             return Optional.of(Duration.ofSeconds(Math.max(1, seconds)));
         } catch (RefusedException _) {
@@ -51,7 +50,9 @@ final class KeyExpirations {
 
     /** A new lease that ends after so many seconds, or a little more. */
     static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
-        return calls.ask(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(seconds).build())
+        return calls.ask(
+                        V3Method.GRANT,
+                        LeaseGrantRequest.newBuilder().setTTL(seconds).build())
                 .value()
                 .getID();
     }
@@ -59,9 +60,9 @@ final class KeyExpirations {
     /** Revokes a lease without keys; if that fails, it ends by itself. */
     static void drop(V3Calls calls, long lease) throws InterruptedException {
         try {
-            var _ =
-                    calls.ask(
-                            V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(lease).build());
+            var _ = calls.ask(
+                    V3Method.REVOKE,
+                    LeaseRevokeRequest.newBuilder().setID(lease).build());
         } catch (EtcdException _) {
             // The lease ends with its time.
         }

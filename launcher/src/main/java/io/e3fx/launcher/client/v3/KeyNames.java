@@ -113,18 +113,13 @@ public final class KeyNames {
         String signed = separator == SLASH ? spelled : ROOT + spelled.substring(3);
         String named = signed.replace(EMPTY_NAME, "");
         String text = named.startsWith("/" + MARK) ? named.substring(2) : named;
-        return ByteString.copyFrom(
-                ByteText.bytes(
-                        separator == SLASH
-                                ? text
-                                : text.replace(SLASH, separator).replace(SLASH_IN_NAME, ROOT)));
+        return ByteString.copyFrom(ByteText.bytes(
+                separator == SLASH ? text : text.replace(SLASH, separator).replace(SLASH_IN_NAME, ROOT)));
     }
 
     /** The prefix of all keys below a directory; empty for the root. */
     static ByteString prefix(String directory) {
-        return directory.equals(ROOT)
-                ? ByteString.EMPTY
-                : key(directory).concat(bytes(separator(directory)));
+        return directory.equals(ROOT) ? ByteString.EMPTY : key(directory).concat(bytes(separator(directory)));
     }
 
     /** A separator as it stands in keys. */
@@ -134,11 +129,10 @@ public final class KeyNames {
 
     /** The separator that a path tells; the root tells none, and counts as one with slashes. */
     private static char separator(String path) {
-        boolean isSigned =
-                path.length() > 2
-                        && path.charAt(2) == MARK_CHARACTER
-                        && path.charAt(1) > FIRST_SIGN
-                        && path.charAt(1) < FIRST_SIGN + SEPARATORS.length();
+        boolean isSigned = path.length() > 2
+                && path.charAt(2) == MARK_CHARACTER
+                && path.charAt(1) > FIRST_SIGN
+                && path.charAt(1) < FIRST_SIGN + SEPARATORS.length();
         return isSigned ? SEPARATORS.charAt(path.charAt(1) - FIRST_SIGN) : SLASH;
     }
 

@@ -19,22 +19,18 @@ final class Login {
     }
 
     /** The token of the user; absent while authentication is disabled. */
-    synchronized Optional<String> token(Endpoint endpoint)
-            throws IOException, GrpcException, InterruptedException {
+    synchronized Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
         if (token.isPresent() || user.isEmpty() || !isNeeded) {
             return token;
         }
         try {
-            AuthenticateRequest names =
-                    AuthenticateRequest.newBuilder()
-                            .setName(user.get().user())
-                            .setPassword(user.get().password())
-                            .build();
-            token =
-                    Optional.of(
-                            transport
-                                    .ask(endpoint, V3Method.AUTHENTICATE, names, Optional.empty())
-                                    .getToken());
+            AuthenticateRequest names = AuthenticateRequest.newBuilder()
+                    .setName(user.get().user())
+                    .setPassword(user.get().password())
+                    .build();
+            token = Optional.of(transport
+                    .ask(endpoint, V3Method.AUTHENTICATE, names, Optional.empty())
+                    .getToken());
         } catch (GrpcException refusal) {
             if (!refusal.text().contains("authentication is not enabled")) {
                 throw refusal;

@@ -42,8 +42,7 @@ final class Pairs {
         return key(path, pair, Optional.empty(), left);
     }
 
-    private static KeyNode key(
-            String path, KeyValue pair, Optional<String> value, Optional<Duration> left) {
+    private static KeyNode key(String path, KeyValue pair, Optional<String> value, Optional<Duration> left) {
         return new KeyNode(
                 path,
                 value,
@@ -64,9 +63,7 @@ final class Pairs {
     static Event event(String path, io.e3fx.messages.Event event, Optional<Duration> left) {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before =
-                event.hasPrevKv()
-                        ? Optional.of(key(path, event.getPrevKv(), Optional.empty()))
-                        : Optional.empty();
+                event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv(), Optional.empty())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
             return new Event(Action.DELETE, withoutValue(path, pair), before);
         }
@@ -76,14 +73,6 @@ final class Pairs {
 
     /** A directory: it is there as long as there are keys below it. */
     static KeyNode directory(String path, long revision) {
-        return new KeyNode(
-                path,
-                Optional.empty(),
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                revision,
-                0);
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);
     }
 }

@@ -43,11 +43,7 @@ final class PastChanges {
      *
      * @param isWanted which keys count
      */
-    PastChanges(
-            V3Calls calls,
-            Opening opening,
-            Predicate<? super ByteString> isWanted,
-            Consumer<? super Event> sink) {
+    PastChanges(V3Calls calls, Opening opening, Predicate<? super ByteString> isWanted, Consumer<? super Event> sink) {
         this.calls = calls;
         this.opening = opening;
         this.isWanted = isWanted;
@@ -70,8 +66,7 @@ final class PastChanges {
      *
      * @param newest the revision of the store
      */
-    long readPart(ByteRange range, long since, long newest)
-            throws EtcdException, InterruptedException {
+    long readPart(ByteRange range, long since, long newest) throws EtcdException, InterruptedException {
         return read(range, since, newest, Optional.of(SILENCE));
     }
 
@@ -104,8 +99,7 @@ final class PastChanges {
             }
             if (response.isEmpty()) {
                 IOException end = new EOFException("the history ended early");
-                throw new UnavailableException(
-                        List.of(Attempt.of(stream.start().endpoint(), end)), end);
+                throw new UnavailableException(List.of(Attempt.of(stream.start().endpoint(), end)), end);
             }
             if (response.get().getCompactRevision() > 0) {
                 return response.get().getCompactRevision();

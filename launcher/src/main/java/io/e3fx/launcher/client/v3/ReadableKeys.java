@@ -38,14 +38,14 @@ final class ReadableKeys {
         readable = Optional.empty();
     }
 
-    private static List<ByteRange> ofUser(String name, V3Calls calls)
-            throws EtcdException, InterruptedException {
+    private static List<ByteRange> ofUser(String name, V3Calls calls) throws EtcdException, InterruptedException {
         List<String> roles;
         try {
-            roles =
-                    calls.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name).build())
-                            .value()
-                            .getRolesList();
+            roles = calls.ask(
+                            V3Method.USER,
+                            AuthUserGetRequest.newBuilder().setName(name).build())
+                    .value()
+                    .getRolesList();
         } catch (RefusedException refused) {
             if (refused.error().message().contains("authentication is not enabled")) {
                 return ALL;
@@ -58,7 +58,9 @@ final class ReadableKeys {
         List<ByteRange> ranges = new ArrayList<>();
         for (String role : roles) {
             calls
-                    .ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(role).build())
+                    .ask(
+                            V3Method.ROLE,
+                            AuthRoleGetRequest.newBuilder().setRole(role).build())
                     .value()
                     .getPermList()
                     .stream()
@@ -72,12 +74,10 @@ final class ReadableKeys {
     /** The ranges without overlaps, so that no key is read twice. */
     private static List<ByteRange> merged(List<ByteRange> ranges) {
         List<ByteRange> merged = new ArrayList<>();
-        for (ByteRange next :
-                ranges.stream()
-                        .sorted(Comparator.comparing(ByteRange::from, ByteRange.ORDER))
-                        .toList()) {
-            Optional<ByteRange> last =
-                    merged.isEmpty() ? Optional.empty() : Optional.of(merged.getLast());
+        for (ByteRange next : ranges.stream()
+                .sorted(Comparator.comparing(ByteRange::from, ByteRange.ORDER))
+                .toList()) {
+            Optional<ByteRange> last = merged.isEmpty() ? Optional.empty() : Optional.of(merged.getLast());
             if (last.isPresent() && last.get().touches(next)) {
                 merged.set(merged.size() - 1, last.get().with(next));
             } else {

@@ -75,15 +75,13 @@ final class SubtreeRead {
         settle(ByteString.EMPTY);
     }
 
-    private RangeResponse page(ByteRange rest, long limit)
-            throws EtcdException, InterruptedException {
-        RangeRequest.Builder question =
-                RangeRequest.newBuilder()
-                        .setKey(rest.key())
-                        .setRangeEnd(rest.rangeEnd())
-                        .setRevision(revision)
-                        .setKeysOnly(!listing.wantsValues())
-                        .setLimit(limit);
+    private RangeResponse page(ByteRange rest, long limit) throws EtcdException, InterruptedException {
+        RangeRequest.Builder question = RangeRequest.newBuilder()
+                .setKey(rest.key())
+                .setRangeEnd(rest.rangeEnd())
+                .setRevision(revision)
+                .setKeysOnly(!listing.wantsValues())
+                .setLimit(limit);
         RangeResponse page;
         try {
             page = calls.ask(V3Method.RANGE, question.build()).value();
@@ -104,8 +102,7 @@ final class SubtreeRead {
         ByteString key = pair.getKey();
         settle(key);
         for (int i = Math.max(1, depth); i < key.size(); i++) {
-            if (key.byteAt(i) == calls.separator()
-                    && !previous.startsWith(key.substring(0, i + 1))) {
+            if (key.byteAt(i) == calls.separator() && !previous.startsWith(key.substring(0, i + 1))) {
                 directory(key.substring(0, i));
             }
         }
@@ -133,16 +130,10 @@ final class SubtreeRead {
     }
 
     private void tell(String path, KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node =
-                listing.wantsValues()
-                        ? Pairs.key(path, pair, Optional.empty())
-                        : Pairs.withoutValue(path, pair);
+        KeyNode node = listing.wantsValues() ? Pairs.key(path, pair, Optional.empty()) : Pairs.withoutValue(path, pair);
         if (pair.getLease() != 0 && listing.wantsTime(node)) {
             Optional<Duration> left = leases.left(pair.getLease());
-            node =
-                    listing.wantsValues()
-                            ? Pairs.key(path, pair, left)
-                            : Pairs.withoutValue(path, pair, left);
+            node = listing.wantsValues() ? Pairs.key(path, pair, left) : Pairs.withoutValue(path, pair, left);
         }
         listing.child(node);
     }

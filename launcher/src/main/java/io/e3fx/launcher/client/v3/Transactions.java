@@ -56,17 +56,14 @@ final class Transactions {
     /**
      * Creates nothing, because a directory comes with its first key; refuses a time to live, which directories cannot have.
      */
-    private Reply<Event> directory(String path, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    private Reply<Event> directory(String path, Ttl ttl) throws EtcdException, InterruptedException {
         Reply<RangeResponse> reply = calls.ask(V3Method.RANGE, calls.question());
         long revision = reply.etcdIndex().orElse(0);
         if (ttl.time().isPresent()) {
             throw GrpcErrors.inWords(
-                    "only keys have a time in the v3 API, not the directory " + path,
-                    reply.endpoint());
+                    "only keys have a time in the v3 API, not the directory " + path, reply.endpoint());
         }
-        return reply.map(
-                _ -> new Event(Action.CREATE, Pairs.directory(path, revision), Optional.empty()));
+        return reply.map(_ -> new Event(Action.CREATE, Pairs.directory(path, revision), Optional.empty()));
     }
 
     /**
@@ -78,23 +75,18 @@ final class Transactions {
     static Optional<TxnRequest> request(Write write, long lease) {
         return switch (write) {
             case Write.Set w -> Optional.of(put(w, w.value(), w.ttl(), lease, List.of()));
-            case Write.Create w ->
-                    Optional.of(put(w, w.value(), w.ttl(), lease, List.of(isThere(w, false))));
-            case Write.Update w ->
-                    Optional.of(put(w, w.value(), w.ttl(), lease, List.of(isThere(w, true))));
-            case Write.Swap w ->
-                    Optional.of(
-                            put(w, w.value(), w.ttl(), lease, conditions(w.key(), w.condition())));
+            case Write.Create w -> Optional.of(put(w, w.value(), w.ttl(), lease, List.of(isThere(w, false))));
+            case Write.Update w -> Optional.of(put(w, w.value(), w.ttl(), lease, List.of(isThere(w, true))));
+            case Write.Swap w -> Optional.of(put(w, w.value(), w.ttl(), lease, conditions(w.key(), w.condition())));
             case Write.Refresh w ->
-                    Optional.of(
-                            put(
-                                    w,
-                                    PutRequest.newBuilder().setIgnoreValue(true),
-                                    w.ttl(),
-                                    lease,
-                                    w.condition()
-                                            .map(condition -> conditions(w.key(), condition))
-                                            .orElseGet(() -> List.of(isThere(w, true)))));
+                Optional.of(put(
+                        w,
+                        PutRequest.newBuilder().setIgnoreValue(true),
+                        w.ttl(),
+                        lease,
+                        w.condition()
+                                .map(condition -> conditions(w.key(), condition))
+                                .orElseGet(() -> List.of(isThere(w, true)))));
             case Write.Delete w -> Optional.of(deletion(w, List.of(isThere(w, true))));
             case Write.DeleteIf w -> Optional.of(deletion(w, conditions(w.key(), w.condition())));
             case Write.DeleteTree w -> Optional.of(treeDeletion(w, true));
@@ -102,32 +94,28 @@ final class Transactions {
                     Write.DeleteDirectory _,
                     Write.CreateDirectory _,
                     Write.SetDirectory _,
-                    Write.UpdateDirectory _ ->
-                    Optional.empty();
+                    Write.UpdateDirectory _ -> Optional.empty();
         };
     }
 
     /** The time of the lease that a write grants; 0: it grants none. */
     static long seconds(Write write) {
-        Ttl ttl =
-                switch (write) {
-                    case Write.Set w -> w.ttl();
-                    case Write.Create w -> w.ttl();
-                    case Write.Update w -> w.ttl();
-                    case Write.Swap w -> w.ttl();
-                    case Write.Refresh w -> w.ttl();
-                    default -> Ttl.NONE;
-                };
+        Ttl ttl = switch (write) {
+            case Write.Set w -> w.ttl();
+            case Write.Create w -> w.ttl();
+            case Write.Update w -> w.ttl();
+            case Write.Swap w -> w.ttl();
+            case Write.Refresh w -> w.ttl();
+            default -> Ttl.NONE;
+        };
         return ttl instanceof Ttl.Seconds time ? Math.max(1, time.seconds()) : 0;
     }
 
-    private static TxnRequest put(
-            Write write, String value, Ttl ttl, long lease, List<Compare> conditions) {
+    private static TxnRequest put(Write write, String value, Ttl ttl, long lease, List<Compare> conditions) {
         return put(write, PutRequest.newBuilder().setValue(bytes(value)), ttl, lease, conditions);
     }
 
-    private static TxnRequest put(
-            Write write, PutRequest.Builder put, Ttl ttl, long lease, List<Compare> conditions) {
+    private static TxnRequest put(Write write, PutRequest.Builder put, Ttl ttl, long lease, List<Compare> conditions) {
         put.setKey(KeyNames.key(write.key()))
                 .setLease(ttl instanceof Ttl.OnLease there ? there.lease() : lease)
                 .setIgnoreLease(ttl instanceof Ttl.Unchanged)
@@ -138,10 +126,9 @@ final class Transactions {
     private static TxnRequest deletion(Write write, List<Compare> conditions) {
         return conditional(
                 RequestOp.newBuilder()
-                        .setRequestDeleteRange(
-                                DeleteRangeRequest.newBuilder()
-                                        .setKey(KeyNames.key(write.key()))
-                                        .setPrevKv(true)),
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                                .setKey(KeyNames.key(write.key()))
+                                .setPrevKv(true)),
                 conditions);
     }
 
@@ -150,12 +137,10 @@ final class Transactions {
         TxnRequest.Builder transaction =
                 TxnRequest.newBuilder().addAllCompare(conditions).addSuccess(change);
         if (!conditions.isEmpty()) {
-            transaction.addFailure(
-                    RequestOp.newBuilder()
-                            .setRequestRange(
-                                    RangeRequest.newBuilder()
-                                            .setKey(conditions.getFirst().getKey())
-                                            .setKeysOnly(true)));
+            transaction.addFailure(RequestOp.newBuilder()
+                    .setRequestRange(RangeRequest.newBuilder()
+                            .setKey(conditions.getFirst().getKey())
+                            .setKeysOnly(true)));
         }
         return transaction.build();
     }
@@ -174,20 +159,16 @@ final class Transactions {
         List<Compare> all = new java.util.ArrayList<>();
         condition
                 .prevIndex()
-                .ifPresent(index ->
-                        all.add(
-                                compare.clone()
-                                        .setTarget(Compare.CompareTarget.MOD)
-                                        .setModRevision(index)
-                                        .build()));
+                .ifPresent(index -> all.add(compare.clone()
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(index)
+                        .build()));
         condition
                 .prevValue()
-                .ifPresent(value ->
-                        all.add(
-                                compare.clone()
-                                        .setTarget(Compare.CompareTarget.VALUE)
-                                        .setValue(bytes(value))
-                                        .build()));
+                .ifPresent(value -> all.add(compare.clone()
+                        .setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(bytes(value))
+                        .build()));
         return all;
     }
 
@@ -196,8 +177,7 @@ final class Transactions {
      *
      * @param value the value afterwards; absent: as before
      */
-    private Reply<Event> put(Write write, Optional<String> value, Ttl ttl)
-            throws EtcdException, InterruptedException {
+    private Reply<Event> put(Write write, Optional<String> value, Ttl ttl) throws EtcdException, InterruptedException {
         long seconds = seconds(write);
         long lease = seconds == 0 ? 0 : KeyExpirations.grant(calls, seconds);
         Reply<TxnResponse> reply;
@@ -211,37 +191,31 @@ final class Transactions {
             throw rejected;
         }
         PutResponse done = reply.value().getResponses(0).getResponsePut();
-        Optional<KeyValue> before =
-                done.hasPrevKv() ? Optional.of(done.getPrevKv()) : Optional.empty();
+        Optional<KeyValue> before = done.hasPrevKv() ? Optional.of(done.getPrevKv()) : Optional.empty();
         long leaseBefore = before.map(KeyValue::getLease).orElse(0L);
-        long leaseAfter =
-                switch (ttl) {
-                    case Ttl.Forever _, Ttl.Seconds _ -> lease;
-                    case Ttl.OnLease existing -> existing.lease();
-                    case Ttl.Unchanged _ -> leaseBefore;
-                };
+        long leaseAfter = switch (ttl) {
+            case Ttl.Forever _, Ttl.Seconds _ -> lease;
+            case Ttl.OnLease existing -> existing.lease();
+            case Ttl.Unchanged _ -> leaseBefore;
+        };
         Optional<Duration> leftBefore = left(leaseBefore);
-        Optional<Duration> left =
-                switch (ttl) {
-                    case Ttl.Forever _ -> Optional.empty();
-                    case Ttl.Seconds _ -> Optional.of(Duration.ofSeconds(seconds));
-                    case Ttl.OnLease existing -> left(existing.lease());
-                    case Ttl.Unchanged _ -> leftBefore;
-                };
+        Optional<Duration> left = switch (ttl) {
+            case Ttl.Forever _ -> Optional.empty();
+            case Ttl.Seconds _ -> Optional.of(Duration.ofSeconds(seconds));
+            case Ttl.OnLease existing -> left(existing.lease());
+            case Ttl.Unchanged _ -> leftBefore;
+        };
         long revision = reply.value().getHeader().getRevision();
-        KeyValue after =
-                KeyValue.newBuilder()
-                        .setValue(
-                                value.map(Transactions::bytes).orElse(done.getPrevKv().getValue()))
-                        .setModRevision(revision)
-                        .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision))
-                        .setLease(leaseAfter)
-                        .build();
-        return reply.map(_ ->
-                new Event(
-                        before.isPresent() ? Action.SET : Action.CREATE,
-                        Pairs.key(write.key(), after, left),
-                        before.map(was -> Pairs.key(write.key(), was, leftBefore))));
+        KeyValue after = KeyValue.newBuilder()
+                .setValue(value.map(Transactions::bytes).orElse(done.getPrevKv().getValue()))
+                .setModRevision(revision)
+                .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision))
+                .setLease(leaseAfter)
+                .build();
+        return reply.map(_ -> new Event(
+                before.isPresent() ? Action.SET : Action.CREATE,
+                Pairs.key(write.key(), after, left),
+                before.map(was -> Pairs.key(write.key(), was, leftBefore))));
     }
 
     /**
@@ -266,8 +240,7 @@ final class Transactions {
     }
 
     /** Names the key by the next revision, and tries again when another write has taken that name. */
-    private Reply<Event> createInOrder(Write.CreateInOrder write)
-            throws EtcdException, InterruptedException {
+    private Reply<Event> createInOrder(Write.CreateInOrder write) throws EtcdException, InterruptedException {
         while (true) {
             long next = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
             ByteString name = ByteString.copyFromUtf8(String.format("%020d", next));
@@ -289,24 +262,20 @@ final class Transactions {
         KeyValue before = reply.value().getResponses(0).getResponseDeleteRange().getPrevKvs(0);
         Optional<Duration> left = left(before.getLease());
         return reply.map(answer -> {
-            KeyValue gone =
-                    KeyValue.newBuilder()
-                            .setModRevision(answer.getHeader().getRevision())
-                            .setCreateRevision(before.getCreateRevision())
-                            .build();
-            return new Event(
-                    Action.DELETE,
-                    Pairs.withoutValue(path, gone),
-                    Optional.of(Pairs.key(path, before, left)));
+            KeyValue gone = KeyValue.newBuilder()
+                    .setModRevision(answer.getHeader().getRevision())
+                    .setCreateRevision(before.getCreateRevision())
+                    .build();
+            return new Event(Action.DELETE, Pairs.withoutValue(path, gone), Optional.of(Pairs.key(path, before, left)));
         });
     }
 
     /** Removes a directory, and the key with the directory's own name, which is shown in it. */
-    private Reply<Event> deleteTree(Write.DeleteTree write)
-            throws EtcdException, InterruptedException {
+    private Reply<Event> deleteTree(Write.DeleteTree write) throws EtcdException, InterruptedException {
         String path = write.key();
         // A permission on the prefix "/a/" does not cover the key "/a".
-        boolean withOwnKey = !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
+        boolean withOwnKey =
+                !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
         Reply<TxnResponse> reply = calls.ask(V3Method.TXN, treeDeletion(write, withOwnKey));
         if (!reply.value().getSucceeded()) {
             throw GrpcErrors.refused(
@@ -316,10 +285,9 @@ final class Transactions {
                     reply.etcdIndex().orElse(0),
                     reply.endpoint());
         }
-        long deleted =
-                reply.value().getResponsesList().stream()
-                        .mapToLong(one -> one.getResponseDeleteRange().getDeleted())
-                        .sum();
+        long deleted = reply.value().getResponsesList().stream()
+                .mapToLong(one -> one.getResponseDeleteRange().getDeleted())
+                .sum();
         if (deleted == 0) {
             throw GrpcErrors.notFound(path, reply.etcdIndex().orElse(0), reply.endpoint());
         }
@@ -328,21 +296,19 @@ final class Transactions {
 
     private static TxnRequest treeDeletion(Write.DeleteTree write, boolean withOwnKey) {
         ByteRange below = ByteRange.below(KeyNames.prefix(write.key()));
-        TxnRequest.Builder transaction =
-                TxnRequest.newBuilder().addSuccess(deletion(below.key(), below.rangeEnd()));
+        TxnRequest.Builder transaction = TxnRequest.newBuilder().addSuccess(deletion(below.key(), below.rangeEnd()));
         if (withOwnKey) {
             transaction.addSuccess(deletion(KeyNames.key(write.key()), ByteString.EMPTY));
         }
         if (write.maxRevision().isPresent()) {
             for (RequestOp operation : transaction.getSuccessList()) {
                 DeleteRangeRequest range = operation.getRequestDeleteRange();
-                transaction.addCompare(
-                        Compare.newBuilder()
-                                .setKey(range.getKey())
-                                .setRangeEnd(range.getRangeEnd())
-                                .setTarget(Compare.CompareTarget.MOD)
-                                .setResult(Compare.CompareResult.LESS)
-                                .setModRevision(write.maxRevision().getAsLong() + 1));
+                transaction.addCompare(Compare.newBuilder()
+                        .setKey(range.getKey())
+                        .setRangeEnd(range.getRangeEnd())
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setResult(Compare.CompareResult.LESS)
+                        .setModRevision(write.maxRevision().getAsLong() + 1));
             }
         }
         return transaction.build();
@@ -358,38 +324,31 @@ final class Transactions {
     /** Removes an empty directory: only one for which a key stands can be empty. */
     private Reply<Event> deleteDirectory(String path) throws EtcdException, InterruptedException {
         ByteRange below = ByteRange.below(KeyNames.prefix(path));
-        var reply =
-                calls.ask(
-                        V3Method.RANGE,
-                        RangeRequest.newBuilder()
-                                .setKey(below.key())
-                                .setRangeEnd(below.rangeEnd())
-                                .setLimit(1)
-                                .setKeysOnly(true)
-                                .build());
+        var reply = calls.ask(
+                V3Method.RANGE,
+                RangeRequest.newBuilder()
+                        .setKey(below.key())
+                        .setRangeEnd(below.rangeEnd())
+                        .setLimit(1)
+                        .setKeysOnly(true)
+                        .build());
         long revision = reply.etcdIndex().orElse(0);
         if (reply.value().getKvsCount() > 0) {
             throw GrpcErrors.refused(
-                    ErrorCode.DIRECTORY_NOT_EMPTY,
-                    "Directory not empty",
-                    path,
-                    revision,
-                    reply.endpoint());
+                    ErrorCode.DIRECTORY_NOT_EMPTY, "Directory not empty", path, revision, reply.endpoint());
         }
         if (isMarked(path)) {
-            Compare isMark =
-                    Compare.newBuilder()
-                            .setTarget(Compare.CompareTarget.VALUE)
-                            .setKey(KeyNames.key(path))
-                            .setValue(Pairs.DIRECTORY_MARK)
-                            .build();
-            var _ =
-                    calls.ask(
-                            V3Method.TXN,
-                            TxnRequest.newBuilder()
-                                    .addCompare(isMark)
-                                    .addSuccess(deletion(KeyNames.key(path), ByteString.EMPTY))
-                                    .build());
+            Compare isMark = Compare.newBuilder()
+                    .setTarget(Compare.CompareTarget.VALUE)
+                    .setKey(KeyNames.key(path))
+                    .setValue(Pairs.DIRECTORY_MARK)
+                    .build();
+            var _ = calls.ask(
+                    V3Method.TXN,
+                    TxnRequest.newBuilder()
+                            .addCompare(isMark)
+                            .addSuccess(deletion(KeyNames.key(path), ByteString.EMPTY))
+                            .build());
         }
         return reply.map(_ -> removed(path, revision));
     }
@@ -399,7 +358,9 @@ final class Transactions {
         ByteString key = KeyNames.key(path);
         return !calls.readableOf(ByteRange.only(key)).isEmpty()
                 && calls
-                        .ask(V3Method.RANGE, RangeRequest.newBuilder().setKey(key).build())
+                        .ask(
+                                V3Method.RANGE,
+                                RangeRequest.newBuilder().setKey(key).build())
                         .value()
                         .getKvsList()
                         .stream()
@@ -410,8 +371,7 @@ final class Transactions {
         return new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty());
     }
 
-    private Reply<TxnResponse> run(Write write, long lease)
-            throws EtcdException, InterruptedException {
+    private Reply<TxnResponse> run(Write write, long lease) throws EtcdException, InterruptedException {
         TxnRequest request = request(write, lease).orElseThrow();
         List<Compare> conditions = request.getCompareList();
         Reply<TxnResponse> reply = calls.ask(V3Method.TXN, request);

@@ -50,22 +50,19 @@ final class V3AccountAccess implements AccountAccess {
         List<String> users;
         List<String> roles;
         try {
-            users =
-                    calls.ask(V3Method.USERS, AuthUserListRequest.getDefaultInstance())
-                            .value()
-                            .getUsersList();
-            roles =
-                    calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance())
-                            .value()
-                            .getRolesList();
+            users = calls.ask(V3Method.USERS, AuthUserListRequest.getDefaultInstance())
+                    .value()
+                    .getUsersList();
+            roles = calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance())
+                    .value()
+                    .getRolesList();
         } catch (RefusedException refused) {
             if (!isOn || !refused.error().is(ErrorCode.UNAUTHORIZED)) {
                 throw refused;
             }
             return own();
         }
-        return new Accounts(
-                isOn, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
+        return new Accounts(isOn, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
     }
 
     /** Each user may ask for itself and its roles. */
@@ -74,8 +71,7 @@ final class V3AccountAccess implements AccountAccess {
             return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
         }
         User user = user(calls.credentials().get().user());
-        return new Accounts(
-                true, Accounts.Scope.OWN, List.of(user), each(user.roles(), this::role));
+        return new Accounts(true, Accounts.Scope.OWN, List.of(user), each(user.roles(), this::role));
     }
 
     /** Whether authentication is on. The refusal of an empty login tells, with every version of etcd and for every caller. */
@@ -91,7 +87,9 @@ final class V3AccountAccess implements AccountAccess {
     private User user(String name) throws EtcdException, InterruptedException {
         return new User(
                 name,
-                calls.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name).build())
+                calls.ask(
+                                V3Method.USER,
+                                AuthUserGetRequest.newBuilder().setName(name).build())
                         .value()
                         .getRolesList());
     }
@@ -100,14 +98,13 @@ final class V3AccountAccess implements AccountAccess {
         return new Role(
                 name,
                 calls
-                        .ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name).build())
+                        .ask(
+                                V3Method.ROLE,
+                                AuthRoleGetRequest.newBuilder().setRole(name).build())
                         .value()
                         .getPermList()
                         .stream()
-                        .map(one ->
-                                new Permission(
-                                        keys(one.getKey(), one.getRangeEnd()),
-                                        access(one.getPermType())))
+                        .map(one -> new Permission(keys(one.getKey(), one.getRangeEnd()), access(one.getPermType())))
                         .toList());
     }
 
@@ -152,87 +149,82 @@ final class V3AccountAccess implements AccountAccess {
     @Override
     public void apply(AccountChange change) throws EtcdException, InterruptedException {
         switch (change) {
-            case AccountChange.Enable() ->
-                    ask("AuthEnable", "enable", AuthEnableRequest.getDefaultInstance());
-            case AccountChange.Disable() ->
-                    ask("AuthDisable", "disable", AuthDisableRequest.getDefaultInstance());
+            case AccountChange.Enable() -> ask("AuthEnable", "enable", AuthEnableRequest.getDefaultInstance());
+            case AccountChange.Disable() -> ask("AuthDisable", "disable", AuthDisableRequest.getDefaultInstance());
             case AccountChange.AddUser(var user) ->
-                    ask(
-                            "UserAdd",
-                            "user/add",
-                            AuthUserAddRequest.newBuilder()
-                                    .setName(user.user())
-                                    .setPassword(user.password())
-                                    .build());
+                ask(
+                        "UserAdd",
+                        "user/add",
+                        AuthUserAddRequest.newBuilder()
+                                .setName(user.user())
+                                .setPassword(user.password())
+                                .build());
             case AccountChange.SetPassword(var user) ->
-                    ask(
-                            "UserChangePassword",
-                            "user/changepw",
-                            AuthUserChangePasswordRequest.newBuilder()
-                                    .setName(user.user())
-                                    .setPassword(user.password())
-                                    .build());
+                ask(
+                        "UserChangePassword",
+                        "user/changepw",
+                        AuthUserChangePasswordRequest.newBuilder()
+                                .setName(user.user())
+                                .setPassword(user.password())
+                                .build());
             case AccountChange.RemoveUser(String name) ->
-                    ask(
-                            "UserDelete",
-                            "user/delete",
-                            AuthUserDeleteRequest.newBuilder().setName(name).build());
+                ask(
+                        "UserDelete",
+                        "user/delete",
+                        AuthUserDeleteRequest.newBuilder().setName(name).build());
             case AccountChange.GrantRole(String user, String role) ->
-                    ask(
-                            "UserGrantRole",
-                            "user/grant",
-                            AuthUserGrantRoleRequest.newBuilder()
-                                    .setUser(user)
-                                    .setRole(role)
-                                    .build());
+                ask(
+                        "UserGrantRole",
+                        "user/grant",
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(user)
+                                .setRole(role)
+                                .build());
             case AccountChange.RevokeRole(String user, String role) ->
-                    ask(
-                            "UserRevokeRole",
-                            "user/revoke",
-                            AuthUserRevokeRoleRequest.newBuilder()
-                                    .setName(user)
-                                    .setRole(role)
-                                    .build());
+                ask(
+                        "UserRevokeRole",
+                        "user/revoke",
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName(user)
+                                .setRole(role)
+                                .build());
             case AccountChange.AddRole(String name) ->
-                    ask(
-                            "RoleAdd",
-                            "role/add",
-                            AuthRoleAddRequest.newBuilder().setName(name).build());
+                ask(
+                        "RoleAdd",
+                        "role/add",
+                        AuthRoleAddRequest.newBuilder().setName(name).build());
             case AccountChange.RemoveRole(String name) ->
-                    ask(
-                            "RoleDelete",
-                            "role/delete",
-                            AuthRoleDeleteRequest.newBuilder().setRole(name).build());
+                ask(
+                        "RoleDelete",
+                        "role/delete",
+                        AuthRoleDeleteRequest.newBuilder().setRole(name).build());
             case AccountChange.Allow(String role, Permission permission) -> allow(role, permission);
             case AccountChange.Forbid(String role, Permission permission) ->
-                    ask(
-                            "RoleRevokePermission",
-                            "role/revoke",
-                            AuthRoleRevokePermissionRequest.newBuilder()
-                                    .setRole(role)
-                                    .setKey(key(permission.keys()))
-                                    .setRangeEnd(rangeEnd(permission.keys()))
-                                    .build());
+                ask(
+                        "RoleRevokePermission",
+                        "role/revoke",
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole(role)
+                                .setKey(key(permission.keys()))
+                                .setRangeEnd(rangeEnd(permission.keys()))
+                                .build());
         }
     }
 
-    private void allow(String role, Permission permission)
-            throws EtcdException, InterruptedException {
+    private void allow(String role, Permission permission) throws EtcdException, InterruptedException {
         ask(
                 "RoleGrantPermission",
                 "role/grant",
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(role)
-                        .setPerm(
-                                io.e3fx.messages.Permission.newBuilder()
-                                        .setPermType(type(permission.access()))
-                                        .setKey(key(permission.keys()))
-                                        .setRangeEnd(rangeEnd(permission.keys())))
+                        .setPerm(io.e3fx.messages.Permission.newBuilder()
+                                .setPermType(type(permission.access()))
+                                .setKey(key(permission.keys()))
+                                .setRangeEnd(rangeEnd(permission.keys())))
                         .build());
     }
 
-    private void ask(String method, String gateway, Message question)
-            throws EtcdException, InterruptedException {
+    private void ask(String method, String gateway, Message question) throws EtcdException, InterruptedException {
         calls.ask(V3Method.ofAccounts(method, gateway), question);
     }
 

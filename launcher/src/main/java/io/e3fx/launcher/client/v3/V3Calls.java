@@ -37,12 +37,7 @@ final class V3Calls {
     }
 
     private V3Calls(List<Endpoint> endpoints, ClientOptions options, GrpcTransport transport) {
-        this(
-                endpoints,
-                options,
-                transport,
-                new Login(options.credentials(), transport),
-                new ReadableKeys());
+        this(endpoints, options, transport, new Login(options.credentials(), transport), new ReadableKeys());
     }
 
     private V3Calls(
@@ -87,16 +82,13 @@ final class V3Calls {
     }
 
     /** Calls a method that answers with one message. */
-    <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question)
-            throws EtcdException, InterruptedException {
-        return rotation.ask(
-                rpc.isRead(),
-                endpoint -> {
-                    if (!rpc.isRead()) {
-                        confirm(endpoint);
-                    }
-                    return at(endpoint, rpc, question);
-                });
+    <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question) throws EtcdException, InterruptedException {
+        return rotation.ask(rpc.isRead(), endpoint -> {
+            if (!rpc.isRead()) {
+                confirm(endpoint);
+            }
+            return at(endpoint, rpc, question);
+        });
     }
 
     /** Opens a call that answers with a stream of messages; the caller closes it. */
@@ -104,19 +96,11 @@ final class V3Calls {
             throws EtcdException, InterruptedException {
         return rotation.ask(
                 rpc.isRead(),
-                endpoint ->
-                        asUser(
-                                endpoint,
-                                rpc,
-                                token -> {
-                                    GrpcAnswer<A> answer =
-                                            transport.open(endpoint, rpc, questions, token);
-                                    A first =
-                                            answer.next()
-                                                    .orElseThrow(() ->
-                                                            new IOException("the answer is empty"));
-                                    return new Opened<>(answer, reply(endpoint, rpc, first));
-                                }));
+                endpoint -> asUser(endpoint, rpc, token -> {
+                    GrpcAnswer<A> answer = transport.open(endpoint, rpc, questions, token);
+                    A first = answer.next().orElseThrow(() -> new IOException("the answer is empty"));
+                    return new Opened<>(answer, reply(endpoint, rpc, first));
+                }));
     }
 
     /** A stream, and its first message. */
@@ -126,15 +110,12 @@ final class V3Calls {
             throws IOException, EtcdException, InterruptedException {
         long newestIndex = options.cluster().map(ClusterIdentity::newestIndex).orElse(0L);
         boolean isNew = question instanceof RangeRequest range && !range.getSerializable();
-        return asUser(
-                endpoint,
-                rpc,
-                token -> {
-                    A answer = transport.ask(endpoint, rpc, question, token);
-                    Reply<A> reply = reply(endpoint, rpc, answer);
-                    check(reply, isNew ? newestIndex : 0);
-                    return reply;
-                });
+        return asUser(endpoint, rpc, token -> {
+            A answer = transport.ask(endpoint, rpc, question, token);
+            Reply<A> reply = reply(endpoint, rpc, answer);
+            check(reply, isNew ? newestIndex : 0);
+            return reply;
+        });
     }
 
     private interface Call<T> {
@@ -165,8 +146,7 @@ final class V3Calls {
         }
     }
 
-    private static <A extends Message> Reply<A> reply(
-            Endpoint endpoint, V3Method<A> rpc, A answer) {
+    private static <A extends Message> Reply<A> reply(Endpoint endpoint, V3Method<A> rpc, A answer) {
         ResponseHeader header = rpc.header().apply(answer);
         return new Reply<>(
                 answer,
@@ -184,15 +164,12 @@ final class V3Calls {
 
     private void check(Reply<?> reply, long leastIndex) throws OtherClusterException {
         if (options.cluster().isPresent()) {
-            options.cluster()
-                    .get()
-                    .answered(reply.endpoint(), reply.clusterId(), reply.etcdIndex(), leastIndex);
+            options.cluster().get().answered(reply.endpoint(), reply.clusterId(), reply.etcdIndex(), leastIndex);
         }
     }
 
     /** Makes sure that a write goes to a member of this cluster: a new connection may lead to anybody. */
-    private void confirm(Endpoint endpoint)
-            throws NotSentException, EtcdException, InterruptedException {
+    private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = options.cluster();
         if (cluster.isEmpty() || cluster.get().vouchesFor(endpoint)) {
             return;

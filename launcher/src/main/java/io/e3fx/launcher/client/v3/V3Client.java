@@ -98,19 +98,17 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public Reply<KeyNode> list(String directory, Listing listing)
-            throws EtcdException, InterruptedException {
+    public Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException {
         String path = withoutSlash(directory);
         boolean isRoot = path.equals(KeyNames.ROOT);
         listing.begin();
         boolean mayHaveOwn =
                 !isRoot && !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
-        Reply<RangeResponse> reply =
-                calls.ask(
-                        V3Method.RANGE,
-                        mayHaveOwn
-                                ? RangeRequest.newBuilder().setKey(KeyNames.key(path)).build()
-                                : calls.question());
+        Reply<RangeResponse> reply = calls.ask(
+                V3Method.RANGE,
+                mayHaveOwn
+                        ? RangeRequest.newBuilder().setKey(KeyNames.key(path)).build()
+                        : calls.question());
         Optional<KeyValue> own =
                 mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
         long revision = reply.etcdIndex().orElse(0);
@@ -138,8 +136,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public boolean listAll(String directory, Listing listing)
-            throws EtcdException, InterruptedException {
+    public boolean listAll(String directory, Listing listing) throws EtcdException, InterruptedException {
         ByteString prefix = KeyNames.prefix(withoutSlash(directory));
         listing.begin();
         SubtreeRead read = new SubtreeRead(calls, listing);
@@ -154,9 +151,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     private static String withoutSlash(String path) {
-        return path.length() > 1 && path.endsWith("/")
-                ? path.substring(0, path.length() - 1)
-                : path;
+        return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     /**
@@ -226,12 +221,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         long newest = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0);
         Optional<KeyValue> now = isOne ? at(name, 0) : Optional.empty();
         Watch watch = isOne ? Watch.key(path) : Watch.subtree(path);
-        PastChanges changes =
-                new PastChanges(
-                        calls,
-                        (range, first) -> watch(List.of(range), watch, first, new HashSet<>()),
-                        changed -> changed.equals(name) || (!isOne && below.has(changed)),
-                        sink);
+        PastChanges changes = new PastChanges(
+                calls,
+                (range, first) -> watch(List.of(range), watch, first, new HashSet<>()),
+                changed -> changed.equals(name) || (!isOne && below.has(changed)),
+                sink);
         if (now.isPresent()) {
             return changes.read(ByteRange.only(name), since, now.get().getModRevision());
         }
@@ -245,8 +239,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return compacted;
     }
 
-    private Optional<KeyValue> at(ByteString key, long revision)
-            throws EtcdException, InterruptedException {
+    private Optional<KeyValue> at(ByteString key, long revision) throws EtcdException, InterruptedException {
         return calls
                 .ask(
                         V3Method.RANGE,
@@ -262,8 +255,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public WatchStream follow(String directory, long since)
-            throws EtcdException, InterruptedException {
+    public WatchStream follow(String directory, long since) throws EtcdException, InterruptedException {
         String path = withoutSlash(directory);
         List<ByteRange> readable = calls.readableOf(ByteRange.below(KeyNames.prefix(path)));
         if (since > 0 && readable.size() > 1) {
@@ -275,37 +267,32 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                     since,
                     endpoints().getFirst());
         }
-        long first =
-                since > 0
-                        ? since
-                        : calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
+        long first = since > 0
+                ? since
+                : calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
         return watch(readable, Watch.subtree(path), first, directories);
     }
 
     private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<String> shown)
             throws EtcdException, InterruptedException {
-        List<WatchRequest> questions =
-                ranges.stream()
-                        .map(range ->
-                                WatchRequest.newBuilder()
-                                        .setCreateRequest(
-                                                WatchCreateRequest.newBuilder()
-                                                        .setKey(range.key())
-                                                        .setRangeEnd(range.rangeEnd())
-                                                        .setStartRevision(since)
-                                                        .setPrevKv(true))
-                                        .build())
-                        .toList();
+        List<WatchRequest> questions = ranges.stream()
+                .map(range -> WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(range.key())
+                                .setRangeEnd(range.rangeEnd())
+                                .setStartRevision(since)
+                                .setPrevKv(true))
+                        .build())
+                .toList();
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, questions);
         Reply<WatchResponse> first = opened.first();
-        Reply<Watch> start =
-                new Reply<>(
-                        watch,
-                        OptionalLong.of(since - 1),
-                        first.raftIndex(),
-                        first.raftTerm(),
-                        first.clusterId(),
-                        first.endpoint());
+        Reply<Watch> start = new Reply<>(
+                watch,
+                OptionalLong.of(since - 1),
+                first.raftIndex(),
+                first.raftTerm(),
+                first.clusterId(),
+                first.endpoint());
         ChangeStream stream = new ChangeStream(calls, shown, opened, start);
         stream.check(first.value());
         return stream;
@@ -319,19 +306,14 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
         return calls.ask(V3Method.MEMBERS, MemberListRequest.getDefaultInstance())
-                .map(list ->
-                        list.getMembersList().stream()
-                                .sorted(
-                                        Comparator.comparing(
-                                                io.e3fx.messages.Member::getID,
-                                                Long::compareUnsigned))
-                                .map(member ->
-                                        new Member(
-                                                Long.toHexString(member.getID()),
-                                                member.getName(),
-                                                urls(member.getPeerURLsList()),
-                                                urls(member.getClientURLsList())))
-                                .toList());
+                .map(list -> list.getMembersList().stream()
+                        .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
+                        .map(member -> new Member(
+                                Long.toHexString(member.getID()),
+                                member.getName(),
+                                urls(member.getPeerURLsList()),
+                                urls(member.getClientURLsList())))
+                        .toList());
     }
 
     private static List<URI> urls(List<String> texts) {
@@ -348,22 +330,16 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         }
         StatusResponse status = reply.value();
         long id = status.getHeader().getMemberId();
-        MemberStats.Role role =
-                status.getLeader() == 0
-                        ? MemberStats.Role.CANDIDATE
-                        : status.getLeader() == id
-                                ? MemberStats.Role.LEADER
-                                : MemberStats.Role.FOLLOWER;
-        MemberStats stats =
-                new MemberStats(
-                        Long.toHexString(id),
-                        "",
-                        role,
-                        Optional.empty(),
-                        status.getLeader() == 0
-                                ? Optional.empty()
-                                : Optional.of(Long.toHexString(status.getLeader())),
-                        Optional.empty());
+        MemberStats.Role role = status.getLeader() == 0
+                ? MemberStats.Role.CANDIDATE
+                : status.getLeader() == id ? MemberStats.Role.LEADER : MemberStats.Role.FOLLOWER;
+        MemberStats stats = new MemberStats(
+                Long.toHexString(id),
+                "",
+                role,
+                Optional.empty(),
+                status.getLeader() == 0 ? Optional.empty() : Optional.of(Long.toHexString(status.getLeader())),
+                Optional.empty());
         return new Reply<>(
                 stats,
                 reply.etcdIndex(),
@@ -378,14 +354,13 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return calls.ask(
                         V3Method.MEMBERS,
                         MemberListRequest.newBuilder().setLinearizable(true).build())
-                .map(list ->
-                        new MemberStats(
-                                Long.toHexString(list.getHeader().getMemberId()),
-                                "",
-                                MemberStats.Role.UNTOLD,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()));
+                .map(list -> new MemberStats(
+                        Long.toHexString(list.getHeader().getMemberId()),
+                        "",
+                        MemberStats.Role.UNTOLD,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     @Override
@@ -397,8 +372,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     public Reply<Boolean> exists(String key) throws EtcdException, InterruptedException {
         String path = withoutSlash(key);
         boolean isRoot = path.equals(KeyNames.ROOT);
-        List<ByteRange> below =
-                isRoot ? List.of() : calls.readableOf(ByteRange.below(KeyNames.prefix(path)));
+        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(KeyNames.prefix(path)));
         RangeRequest.Builder question = calls.question().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
             question.setKey(below.getFirst().key())

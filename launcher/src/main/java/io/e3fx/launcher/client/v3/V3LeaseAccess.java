@@ -31,11 +31,7 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public List<Long> ids() throws EtcdException, InterruptedException {
-        return calls
-                .ask(V3Method.LEASES, LeaseLeasesRequest.getDefaultInstance())
-                .value()
-                .getLeasesList()
-                .stream()
+        return calls.ask(V3Method.LEASES, LeaseLeasesRequest.getDefaultInstance()).value().getLeasesList().stream()
                 .map(LeaseStatus::getID)
                 .sorted(Long::compareUnsigned)
                 .toList();
@@ -43,41 +39,41 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Optional<Lease> read(long id) throws EtcdException, InterruptedException {
-        LeaseTimeToLiveResponse answer =
-                calls.ask(
-                                V3Method.TIME_TO_LIVE,
-                                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build())
-                        .value();
+        LeaseTimeToLiveResponse answer = calls.ask(
+                        V3Method.TIME_TO_LIVE,
+                        LeaseTimeToLiveRequest.newBuilder()
+                                .setID(id)
+                                .setKeys(true)
+                                .build())
+                .value();
         if (answer.getGrantedTTL() == 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Lease(
-                        id,
-                        Duration.ofSeconds(answer.getGrantedTTL()),
-                        Instant.now().plusSeconds(Math.max(0, answer.getTTL())),
-                        answer.getKeysCount(),
-                        answer.getKeysList().stream()
-                                .sorted(ByteString.unsignedLexicographicalComparator())
-                                .limit(Lease.MOST_KEYS)
-                                .map(calls::path)
-                                .toList()));
+        return Optional.of(new Lease(
+                id,
+                Duration.ofSeconds(answer.getGrantedTTL()),
+                Instant.now().plusSeconds(Math.max(0, answer.getTTL())),
+                answer.getKeysCount(),
+                answer.getKeysList().stream()
+                        .sorted(ByteString.unsignedLexicographicalComparator())
+                        .limit(Lease.MOST_KEYS)
+                        .map(calls::path)
+                        .toList()));
     }
 
     @Override
     public Optional<Lease> ofKey(String key) throws EtcdException, InterruptedException {
         // From 3.7 on etcd leaves the lease out of answers with keys alone.
-        long id =
-                calls
-                        .ask(
-                                V3Method.RANGE,
-                                RangeRequest.newBuilder().setKey(KeyNames.key(key)).build())
-                        .value()
-                        .getKvsList()
-                        .stream()
-                        .mapToLong(KeyValue::getLease)
-                        .findFirst()
-                        .orElse(0);
+        long id = calls
+                .ask(
+                        V3Method.RANGE,
+                        RangeRequest.newBuilder().setKey(KeyNames.key(key)).build())
+                .value()
+                .getKvsList()
+                .stream()
+                .mapToLong(KeyValue::getLease)
+                .findFirst()
+                .orElse(0);
         return id == 0 ? Optional.empty() : read(id);
     }
 
@@ -88,16 +84,18 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Duration renew(long id) throws EtcdException, InterruptedException {
-        return Duration.ofSeconds(
-                calls.ask(V3Method.KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder().setID(id).build())
-                        .value()
-                        .getTTL());
+        return Duration.ofSeconds(calls.ask(
+                        V3Method.KEEP_ALIVE,
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build())
+                .value()
+                .getTTL());
     }
 
     @Override
     public void revoke(long id) throws EtcdException, InterruptedException {
         try {
-            var _ = calls.ask(V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
+            var _ = calls.ask(
+                    V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
         } catch (RefusedException refused) {
             if (refused.error().httpStatus() != NOT_FOUND) {
                 throw refused;

@@ -26,8 +26,7 @@ import java.util.regex.Pattern;
 final class V3Maintenance implements Maintenance {
 
     /** An alarm as a status spells it. The method Alarm would write an entry into the log with each question. */
-    private static final Pattern ALARM =
-            Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
+    private static final Pattern ALARM = Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
 
     private final V3Calls calls;
 
@@ -37,15 +36,14 @@ final class V3Maintenance implements Maintenance {
 
     @Override
     public Status status(Endpoint member) throws EtcdException, InterruptedException {
-        StatusResponse status =
-                calls.via(member).ask(V3Method.STATUS, StatusRequest.getDefaultInstance()).value();
+        StatusResponse status = calls.via(member)
+                .ask(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                .value();
         return new Status(
                 status.getVersion(),
                 status.getDbSize(),
                 status.getDbSizeInUse(),
-                status.getDbSizeQuota() > 0
-                        ? OptionalLong.of(status.getDbSizeQuota())
-                        : OptionalLong.empty(),
+                status.getDbSizeQuota() > 0 ? OptionalLong.of(status.getDbSizeQuota()) : OptionalLong.empty(),
                 status.getIsLearner(),
                 alarms(status.getErrorsList()));
     }
@@ -54,16 +52,16 @@ final class V3Maintenance implements Maintenance {
     static List<Alarm> alarms(List<String> errors) {
         return errors.stream()
                 .flatMap(error -> ALARM.matcher(error).results())
-                .map(found ->
-                        new Alarm(
-                                Long.toHexString(Long.parseUnsignedLong(found.group(1))),
-                                Alarm.Kind.valueOf(found.group(2))))
+                .map(found -> new Alarm(
+                        Long.toHexString(Long.parseUnsignedLong(found.group(1))), Alarm.Kind.valueOf(found.group(2))))
                 .toList();
     }
 
     @Override
     public void compact(long index) throws EtcdException, InterruptedException {
-        calls.ask(V3Method.COMPACT, CompactionRequest.newBuilder().setRevision(index).build());
+        calls.ask(
+                V3Method.COMPACT,
+                CompactionRequest.newBuilder().setRevision(index).build());
     }
 
     @Override
@@ -87,8 +85,7 @@ final class V3Maintenance implements Maintenance {
     }
 
     @Override
-    public void moveLeader(Endpoint leader, String memberId)
-            throws EtcdException, InterruptedException {
+    public void moveLeader(Endpoint leader, String memberId) throws EtcdException, InterruptedException {
         calls.via(leader)
                 .ask(
                         V3Method.MOVE_LEADER,
@@ -98,23 +95,19 @@ final class V3Maintenance implements Maintenance {
     }
 
     @Override
-    public void snapshot(Endpoint member, Parts parts)
-            throws EtcdException, IOException, InterruptedException {
+    public void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException {
         V3Calls.Opened<SnapshotResponse> opened =
-                calls.patient(member)
-                        .open(V3Method.SNAPSHOT, List.of(SnapshotRequest.getDefaultInstance()));
+                calls.patient(member).open(V3Method.SNAPSHOT, List.of(SnapshotRequest.getDefaultInstance()));
         try (GrpcAnswer<SnapshotResponse> answer = opened.answer()) {
             Optional<SnapshotResponse> part = Optional.of(opened.first().value());
             while (part.isPresent()
-                    && parts.take(
-                            part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
+                    && parts.take(part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
                 part = next(answer, member);
             }
         }
     }
 
-    private static Optional<SnapshotResponse> next(
-            GrpcAnswer<SnapshotResponse> answer, Endpoint member)
+    private static Optional<SnapshotResponse> next(GrpcAnswer<SnapshotResponse> answer, Endpoint member)
             throws EtcdException, InterruptedException {
         try {
             return answer.next();

@@ -37,17 +37,16 @@ final class WatchFragments {
         ByteArrayOutputStream fragment = new ByteArrayOutputStream();
         while (hasNext() && fragment.size() < FRAGMENT_BYTES) {
             int tag = (int) copyVarint(fragment);
-            long length =
-                    switch (WireFormat.getTagWireType(tag)) {
-                        case WireFormat.WIRETYPE_VARINT -> {
-                            var _ = copyVarint(fragment);
-                            yield 0;
-                        }
-                        case WireFormat.WIRETYPE_LENGTH_DELIMITED -> copyVarint(fragment);
-                        case WireFormat.WIRETYPE_FIXED32 -> Integer.BYTES;
-                        case WireFormat.WIRETYPE_FIXED64 -> Long.BYTES;
-                        default -> throw malformed();
-                    };
+            long length = switch (WireFormat.getTagWireType(tag)) {
+                case WireFormat.WIRETYPE_VARINT -> {
+                    var _ = copyVarint(fragment);
+                    yield 0;
+                }
+                case WireFormat.WIRETYPE_LENGTH_DELIMITED -> copyVarint(fragment);
+                case WireFormat.WIRETYPE_FIXED32 -> Integer.BYTES;
+                case WireFormat.WIRETYPE_FIXED64 -> Long.BYTES;
+                default -> throw malformed();
+            };
             fragment.writeBytes(read(length));
         }
         WatchResponse.newBuilder().setFragment(hasNext()).build().writeTo(fragment);

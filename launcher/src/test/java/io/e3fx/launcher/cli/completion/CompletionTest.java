@@ -33,17 +33,13 @@ class CompletionTest {
 
     /** Offers are told one a line; zsh's own lists are caught where they are made. */
     private static final Map<Completion.Shell, String> ASK =
-            Map.of(
-                    Completion.Shell.BASH,
-                    """
+            Map.of(Completion.Shell.BASH, """
                     source "$SCRIPT"
                     COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1))
                     compopt() { echo FILES; }
                     _e3fx
                     printf '%s\\n' "${COMPREPLY[@]}"
-                    """,
-                    Completion.Shell.ZSH,
-                    """
+                    """, Completion.Shell.ZSH, """
                     compdef() { :; }
                     _describe() {
                         [[ $1 == -o ]] && shift
@@ -55,16 +51,13 @@ class CompletionTest {
                     source "$SCRIPT"
                     words=("$@"); CURRENT=$#; PREFIX=${words[CURRENT]}
                     _e3fx
-                    """,
-                    Completion.Shell.FISH,
-                    """
+                    """, Completion.Shell.FISH, """
                     source $SCRIPT
                     complete -C (string join ' ' -- $argv) | string replace -r '\\t.*' ''
                     """);
 
     /** A zsh at a terminal of its own, with the whole of its completion; ends when the line is completed. */
-    private static final String ZSH_AT_A_TERMINAL =
-            """
+    private static final String ZSH_AT_A_TERMINAL = """
             zmodload zsh/zpty
             zpty z 'TERM=dumb zsh -f -i'
             zpty -w z 'autoload -Uz compinit; '$1'; print READY-$((1 + 1))'
@@ -93,8 +86,7 @@ class CompletionTest {
     void commandsAreOffered(Completion.Shell shell) throws Exception {
         assertThat(offered(shell, "")).contains("up", "ctl", "node", "app", "ls");
         assertThat(offered(shell, "st")).containsExactlyInAnyOrder("start", "stop", "status");
-        assertThat(offered(shell, "ctl", "member", ""))
-                .containsExactlyInAnyOrder("add", "list", "remove", "update");
+        assertThat(offered(shell, "ctl", "member", "")).containsExactlyInAnyOrder("add", "list", "remove", "update");
     }
 
     @ParameterizedTest
@@ -118,12 +110,11 @@ class CompletionTest {
     @ParameterizedTest
     @EnumSource
     void clustersAreOffered(Completion.Shell shell) throws Exception {
-        for (List<String> words :
-                List.of(
-                        List.of("up", "d"),
-                        List.of("ps", "--json", "d"),
-                        List.of("stop", "-c", "d"),
-                        List.of("up", "--cluster", "d"))) {
+        for (List<String> words : List.of(
+                List.of("up", "d"),
+                List.of("ps", "--json", "d"),
+                List.of("stop", "-c", "d"),
+                List.of("up", "--cluster", "d"))) {
             assertThat(offered(shell, words.toArray(String[]::new)))
                     .as(words.toString())
                     .containsExactlyInAnyOrder("default", "demo", "dev.2");
@@ -134,10 +125,8 @@ class CompletionTest {
     @EnumSource
     void membersOfTheClusterThatIsMeantAreOffered(Completion.Shell shell) throws Exception {
         assertThat(offered(shell, "stop", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-        assertThat(offered(shell, "logs", "-f", "etcd1", "etc"))
-                .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-        assertThat(offered(shell, "stop", "-c", "dev.2", ""))
-                .containsExactlyInAnyOrder("etcd1", "etcd2", "other.x");
+        assertThat(offered(shell, "logs", "-f", "etcd1", "etc")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        assertThat(offered(shell, "stop", "-c", "dev.2", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "other.x");
         assertThat(offered(shell, "stop", "--cluster", "dev.2", "o")).containsExactly("other.x");
         assertThat(offered(shell, "stop", "-c", "nosuch", "")).isEmpty();
     }
@@ -154,16 +143,14 @@ class CompletionTest {
     @ParameterizedTest
     @EnumSource(names = "BASH")
     void bashTakesTheEqualsSignForAWord(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "stop", "--cluster", "=", "dev.2", "o"))
-                .containsExactly("other.x");
+        assertThat(offered(shell, "stop", "--cluster", "=", "dev.2", "o")).containsExactly("other.x");
         assertThat(offered(shell, "up", "--cluster", "=")).contains("demo");
     }
 
     @ParameterizedTest
     @EnumSource
     void oneOfAFewWordsIsOffered(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "eject", "--format", "p"))
-                .containsExactlyInAnyOrder("powershell", "procfile");
+        assertThat(offered(shell, "eject", "--format", "p")).containsExactlyInAnyOrder("powershell", "procfile");
         assertThat(offered(shell, "env", "-s", "f")).containsExactly("fish");
         assertThat(offered(shell, "completion", "z")).containsExactly("zsh");
     }
@@ -180,17 +167,12 @@ class CompletionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "compinit -u -D; source \"$SCRIPT\"",
-                "fpath=(\"$HOME\"/functions $fpath); compinit -u -D"
-            })
+    @ValueSource(strings = {"compinit -u -D; source \"$SCRIPT\"", "fpath=(\"$HOME\"/functions $fpath); compinit -u -D"})
     void zshCompletesWhatIsTypedWhetherItIsSourcedOrAFunction(String setUp) throws Exception {
         Assumptions.assumeTrue(isInstalled("zsh"), "zsh is not installed");
         Path functions = Files.createDirectories(home.resolve("functions"));
         Files.writeString(functions.resolve("_e3fx"), CompletionScripts.of(Completion.Shell.ZSH));
-        Process zsh =
-                start(Completion.Shell.ZSH, List.of("zsh", "-fc", ZSH_AT_A_TERMINAL, "zsh", setUp));
+        Process zsh = start(Completion.Shell.ZSH, List.of("zsh", "-fc", ZSH_AT_A_TERMINAL, "zsh", setUp));
         try {
             assertThat(zsh.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(zsh.exitValue()).isZero();
@@ -201,17 +183,15 @@ class CompletionTest {
     }
 
     /** With words to the right of e3fx, of which the last is being typed. */
-    private List<String> offered(Completion.Shell shell, String... words)
-            throws IOException, InterruptedException {
+    private List<String> offered(Completion.Shell shell, String... words) throws IOException, InterruptedException {
         String name = shell.name().toLowerCase(Locale.ROOT);
         Assumptions.assumeTrue(isInstalled(name), name + " is not installed");
-        List<String> command =
-                new ArrayList<>(
-                        switch (shell) {
-                            case BASH -> List.of("bash", "-c", ASK.get(shell), "bash");
-                            case ZSH -> List.of("zsh", "-fc", ASK.get(shell), "zsh");
-                            case FISH -> List.of("fish", "--no-config", "-c", ASK.get(shell));
-                        });
+        List<String> command = new ArrayList<>(
+                switch (shell) {
+                    case BASH -> List.of("bash", "-c", ASK.get(shell), "bash");
+                    case ZSH -> List.of("zsh", "-fc", ASK.get(shell), "zsh");
+                    case FISH -> List.of("fish", "--no-config", "-c", ASK.get(shell));
+                });
         command.add("e3fx");
         command.addAll(Arrays.asList(words));
         Process process = start(shell, command);

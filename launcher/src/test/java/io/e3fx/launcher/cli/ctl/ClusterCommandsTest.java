@@ -14,32 +14,26 @@ class ClusterCommandsTest {
 
     private static final String NOBODY = "http://127.0.0.1:1";
 
-    private static final String ADDED =
-            "{\"id\":\"e\",\"name\":\"\",\"peerURLs\":[\"http://e:5\"],\"clientURLs\":[]}";
+    private static final String ADDED = "{\"id\":\"e\",\"name\":\"\",\"peerURLs\":[\"http://e:5\"],\"clientURLs\":[]}";
 
     private FakeMember member;
     private FakeMember sick;
 
     @BeforeEach
     void start() throws IOException {
-        sick =
-                new FakeMember((_, out) ->
-                        FakeMember.write(
-                                out, 503, "application/json", "", "{\"health\":\"false\"}"));
-        member =
-                new FakeMember((asked, out) -> {
-                    String body =
-                            switch (asked.line().split(" ")[1]) {
-                                case "/v2/members" -> members();
-                                case "/v2/auth/users" -> "{\"users\":[{\"user\":\"ann\"}]}";
-                                default -> "{\"health\":\"true\"}";
-                            };
-                    switch (asked.line().split(" ")[0]) {
-                        case "POST" -> FakeMember.write(out, 201, "application/json", "", ADDED);
-                        case "DELETE" -> FakeMember.write(out, 410, "application/json", "", "{}");
-                        default -> FakeMember.write(out, 200, "application/json", "", body);
-                    }
-                });
+        sick = new FakeMember((_, out) -> FakeMember.write(out, 503, "application/json", "", "{\"health\":\"false\"}"));
+        member = new FakeMember((asked, out) -> {
+            String body = switch (asked.line().split(" ")[1]) {
+                case "/v2/members" -> members();
+                case "/v2/auth/users" -> "{\"users\":[{\"user\":\"ann\"}]}";
+                default -> "{\"health\":\"true\"}";
+            };
+            switch (asked.line().split(" ")[0]) {
+                case "POST" -> FakeMember.write(out, 201, "application/json", "", ADDED);
+                case "DELETE" -> FakeMember.write(out, 410, "application/json", "", "{}");
+                default -> FakeMember.write(out, 200, "application/json", "", body);
+            }
+        });
     }
 
     @AfterEach
@@ -51,10 +45,7 @@ class ClusterCommandsTest {
     @Test
     void healthNamesEachMemberAndWhatIsWrong() {
         assertThat(ctl("", "cluster-health"))
-                .isEqualTo(
-                        new CtlRun(
-                                5,
-                                """
+                .isEqualTo(new CtlRun(5, """
                                 member a is healthy: got healthy result from %1$s
                                 failed to check the health of member b on %3$s: Get "%3$s/health": dial tcp 127.0.0.1:1: connect: connection refused
                                 member b is unhealthy: got unhealthy result from %2$s
@@ -62,25 +53,17 @@ class ClusterCommandsTest {
                                 member c is unreachable: [%3$s] are all unreachable
                                 member d is unreachable: no available published client urls
                                 cluster is degraded
-                                """
-                                        .formatted(member.endpoint(), sick.endpoint(), NOBODY),
-                                ""));
+                                """.formatted(member.endpoint(), sick.endpoint(), NOBODY), ""));
     }
 
     @Test
     void aMemberThatWasRemovedMeanwhileIsRemoved() {
-        assertThat(ctl("", "member", "remove", "b"))
-                .isEqualTo(new CtlRun(0, "Removed member b from cluster\n", ""));
+        assertThat(ctl("", "member", "remove", "b")).isEqualTo(new CtlRun(0, "Removed member b from cluster\n", ""));
     }
 
     @Test
     void aNameInsteadOfAnIdIsExplained() {
-        assertThat(ctl("", "member", "remove", "two"))
-                .isEqualTo(
-                        new CtlRun(
-                                1,
-                                "",
-                                """
+        assertThat(ctl("", "member", "remove", "two")).isEqualTo(new CtlRun(1, "", """
                                 Found a member named two; if this is correct, please use its ID, eg:
                                 \te3fx ctl member remove b
                                 Couldn't find a member in the cluster with an ID of two.
@@ -89,9 +72,7 @@ class ClusterCommandsTest {
 
     @Test
     void whatANewMemberIsStartedWithNamesAllMembers() {
-        assertThat(ctl("", "member", "add", "e\"five", "http://e:5").out())
-                .endsWith(
-                        """
+        assertThat(ctl("", "member", "add", "e\"five", "http://e:5").out()).endsWith("""
 
                         ETCD_NAME="e\\"five"
                         ETCD_INITIAL_CLUSTER="one=http://a:1,one=http://a:11,two=http://b:2,three=http://c:3,=http://d:4"
@@ -122,8 +103,7 @@ class ClusterCommandsTest {
         {"id":"b","name":"two","peerURLs":["http://b:2"],"clientURLs":["%3$s","%2$s"]},
         {"id":"c","name":"three","peerURLs":["http://c:3"],"clientURLs":["%3$s"]},
         {"id":"d","name":"","peerURLs":["http://d:4"],"clientURLs":[]}]}
-        """
-                .formatted(member.endpoint(), sick.endpoint(), NOBODY);
+        """.formatted(member.endpoint(), sick.endpoint(), NOBODY);
     }
 
     private CtlRun ctl(String input, String... arguments) {

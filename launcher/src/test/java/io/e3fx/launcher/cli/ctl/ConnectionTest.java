@@ -23,18 +23,16 @@ class ConnectionTest {
 
     private final AtomicReference<FakeMember.Script> members =
             new AtomicReference<>((_, out) -> advertise(out, "\"" + url() + "\""));
-    private final AtomicReference<FakeMember.Script> keys =
-            new AtomicReference<>((_, out) ->
-                    FakeMember.write(out, 200, "application/json", FakeMember.INDEXES, VALUE));
+    private final AtomicReference<FakeMember.Script> keys = new AtomicReference<>(
+            (_, out) -> FakeMember.write(out, 200, "application/json", FakeMember.INDEXES, VALUE));
     private FakeMember member;
 
     @BeforeEach
     void start() throws IOException {
-        member =
-                new FakeMember((asked, out) -> {
-                    boolean isMembers = asked.line().contains(" /v2/members");
-                    (isMembers ? members : keys).get().answer(asked, out);
-                });
+        member = new FakeMember((asked, out) -> {
+            boolean isMembers = asked.line().contains(" /v2/members");
+            (isMembers ? members : keys).get().answer(asked, out);
+        });
     }
 
     @AfterEach
@@ -50,16 +48,14 @@ class ConnectionTest {
 
     @Test
     void aMissingPasswordIsAskedFor() {
-        assertThat(ctl("secret\nrest", "-u", "root", "set", "/k"))
-                .isEqualTo(new CtlRun(0, "Password: \nv\n", ""));
+        assertThat(ctl("secret\nrest", "-u", "root", "set", "/k")).isEqualTo(new CtlRun(0, "Password: \nv\n", ""));
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
         assertThat(member.requests().getLast().body()).isEqualTo("value=rest");
     }
 
     @Test
     void theUserMayStandInTheEnvironment() {
-        Map<String, String> environment =
-                Map.of("ETCDCTL_ENDPOINTS", url(), "ETCDCTL_USERNAME", "root:secret");
+        Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", url(), "ETCDCTL_USERNAME", "root:secret");
 
         assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
@@ -69,23 +65,23 @@ class ConnectionTest {
     void anOptionCountsBeforeTheEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", "http://127.0.0.1:1");
 
-        assertThat(CtlRun.of("", environment, "ctl", "-C", url(), "get", "/k").status()).isZero();
+        assertThat(CtlRun.of("", environment, "ctl", "-C", url(), "get", "/k").status())
+                .isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
     void endpointsMayStandInTheEnvironment(String variable) {
-        assertThat(CtlRun.of("", Map.of(variable, url()), "ctl", "get", "/k").status()).isZero();
+        assertThat(CtlRun.of("", Map.of(variable, url()), "ctl", "get", "/k").status())
+                .isZero();
     }
 
     @Test
     void discoveryIsRefusedWithWhatToDoInstead() {
-        String refusal =
-                "--discovery-srv is not supported: name the members with --endpoints URL[,URL]\n";
+        String refusal = "--discovery-srv is not supported: name the members with --endpoints URL[,URL]\n";
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 
-        assertThat(ctl("", "--discovery-srv", "example.org", "ls"))
-                .isEqualTo(new CtlRun(1, "", refusal));
+        assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", refusal));
         assertThat(CtlRun.of("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", refusal));
         assertThat(ctl("", "--insecure-discovery", "get", "/k").status()).isZero();
     }
@@ -96,7 +92,8 @@ class ConnectionTest {
                 .isEqualTo(new CtlRun(1, "", "/no/such.pem: no such file\n"));
         assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
                 .isEqualTo(new CtlRun(1, "", "/no/such.pem: no such file\n"));
-        assertThat(ctl("", "--cert-file", "src/test/resources/tls/client-ec.pem", "ls").err())
+        assertThat(ctl("", "--cert-file", "src/test/resources/tls/client-ec.pem", "ls")
+                        .err())
                 .contains("a certificate and its key must both be given");
     }
 
@@ -105,18 +102,12 @@ class ConnectionTest {
         CountDownLatch never = new CountDownLatch(1);
         keys.set((_, _) -> await(never));
 
-        assertThat(ctl("", "--timeout", "50ms", "get", "/k"))
-                .isEqualTo(
-                        new CtlRun(
-                                4,
-                                "",
-                                """
+        assertThat(ctl("", "--timeout", "50ms", "get", "/k")).isEqualTo(new CtlRun(4, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: client: endpoint %1$s exceeded header timeout
 
                                 error #0: client: endpoint %1$s exceeded header timeout
 
-                                """
-                                        .formatted(url())));
+                                """.formatted(url())));
         assertThat(ctl("", "--timeout", "0", "--total-timeout", "50ms", "get", "/k"))
                 .isEqualTo(new CtlRun(4, "", "Error:  context deadline exceeded\n"));
         never.countDown();
@@ -144,14 +135,13 @@ class ConnectionTest {
         members.set((_, out) -> advertise(out, ""));
 
         assertThat(ctl("", "get", "/k"))
-                .isEqualTo(
-                        new CtlRun(
-                                4,
-                                "",
-                                "etcd cluster has no published client endpoints.\n"
-                                        + "Try '--no-sync' if you want to access non-published client endpoints("
-                                        + url()
-                                        + ").\nError:  client: no endpoints available\n"));
+                .isEqualTo(new CtlRun(
+                        4,
+                        "",
+                        "etcd cluster has no published client endpoints.\n"
+                                + "Try '--no-sync' if you want to access non-published client endpoints("
+                                + url()
+                                + ").\nError:  client: no endpoints available\n"));
     }
 
     @Test
@@ -163,9 +153,7 @@ class ConnectionTest {
 
         assertThat(ran.status()).isEqualTo(4);
         assertThat(ran.err())
-                .startsWith(
-                        "Error:  client: etcd cluster is unavailable or misconfigured; error #0: "
-                                + url())
+                .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0: " + url())
                 .endsWith("It may have been done all the same: look before you repeat it.\n");
         assertThat(member.lines()).containsExactly("GET /v2/members", "PUT /v2/keys/k");
     }
@@ -186,16 +174,13 @@ class ConnectionTest {
 
     @Test
     void debuggingShowsEachRequestAsACurlCommand() {
-        assertThat(ctl("", "--debug", "set", "/k", "a\"b").err())
-                .isEqualTo(
-                        """
+        assertThat(ctl("", "--debug", "set", "/k", "a\"b").err()).isEqualTo("""
                         start to sync cluster using endpoints(%1$s)
                         cURL Command: curl -X GET %1$s/v2/members
                         got endpoints(%1$s) after sync
                         Cluster-Endpoints: %1$s
                         cURL Command: curl -X PUT %1$s/v2/keys/k -d "value=a%%22b"
-                        """
-                                .formatted(url()));
+                        """.formatted(url()));
     }
 
     private CtlRun ctl(String input, String... arguments) {

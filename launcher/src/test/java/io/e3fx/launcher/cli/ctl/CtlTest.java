@@ -19,37 +19,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CtlTest {
 
     private final AtomicReference<FakeMember.Script> keys = new AtomicReference<>((_, _) -> {});
-    private final AtomicReference<FakeMember.Script> leader =
-            new AtomicReference<>((_, out) ->
-                    json(
-                            out,
-                            200,
-                            "{\"id\":\"bd\",\"name\":\"etcd3\",\"peerURLs\":[],\"clientURLs\":[]}\n"));
+    private final AtomicReference<FakeMember.Script> leader = new AtomicReference<>(
+            (_, out) -> json(out, 200, "{\"id\":\"bd\",\"name\":\"etcd3\",\"peerURLs\":[],\"clientURLs\":[]}\n"));
     private FakeMember member;
 
     @BeforeEach
     void start() throws IOException {
-        member =
-                new FakeMember((asked, out) -> {
-                    if (asked.line().startsWith("GET /v2/members/leader ")) {
-                        leader.get().answer(asked, out);
-                    } else if (asked.line().startsWith("GET /v2/members ")) {
-                        String url = "\"" + member.endpoint() + "\"";
-                        json(
-                                out,
-                                200,
-                                "{\"members\":[{\"id\":\"ad\",\"name\":\"etcd1\",\"peerURLs\":[\"http://a:1\",\"http://b:2\"],"
-                                        + "\"clientURLs\":["
-                                        + url
-                                        + ","
-                                        + url
-                                        + "]},{\"id\":\"bd\",\"name\":\"etcd3\",\"peerURLs\":"
-                                        + "[\"http://c:1\"],\"clientURLs\":[]},{\"id\":\"d2\",\"name\":\"\",\"peerURLs\":[\"http://d:1\"],"
-                                        + "\"clientURLs\":[]}]}\n");
-                    } else {
-                        keys.get().answer(asked, out);
-                    }
-                });
+        member = new FakeMember((asked, out) -> {
+            if (asked.line().startsWith("GET /v2/members/leader ")) {
+                leader.get().answer(asked, out);
+            } else if (asked.line().startsWith("GET /v2/members ")) {
+                String url = "\"" + member.endpoint() + "\"";
+                json(
+                        out,
+                        200,
+                        "{\"members\":[{\"id\":\"ad\",\"name\":\"etcd1\",\"peerURLs\":[\"http://a:1\",\"http://b:2\"],"
+                                + "\"clientURLs\":["
+                                + url
+                                + ","
+                                + url
+                                + "]},{\"id\":\"bd\",\"name\":\"etcd3\",\"peerURLs\":"
+                                + "[\"http://c:1\"],\"clientURLs\":[]},{\"id\":\"d2\",\"name\":\"\",\"peerURLs\":[\"http://d:1\"],"
+                                + "\"clientURLs\":[]}]}\n");
+            } else {
+                keys.get().answer(asked, out);
+            }
+        });
     }
 
     @AfterEach
@@ -60,17 +55,16 @@ class CtlTest {
     @Test
     void memberListShowsOneMemberALine() {
         assertThat(ctl("member", "list"))
-                .isEqualTo(
-                        new CtlRun(
-                                0,
-                                "ad: name=etcd1 peerURLs=http://a:1,http://b:2 clientURLs="
-                                        + member.endpoint()
-                                        + ","
-                                        + member.endpoint()
-                                        + " isLeader=false\n"
-                                        + "bd: name=etcd3 peerURLs=http://c:1 clientURLs= isLeader=true\n"
-                                        + "d2[unstarted]: peerURLs=http://d:1\n",
-                                ""));
+                .isEqualTo(new CtlRun(
+                        0,
+                        "ad: name=etcd1 peerURLs=http://a:1,http://b:2 clientURLs="
+                                + member.endpoint()
+                                + ","
+                                + member.endpoint()
+                                + " isLeader=false\n"
+                                + "bd: name=etcd3 peerURLs=http://c:1 clientURLs= isLeader=true\n"
+                                + "d2[unstarted]: peerURLs=http://d:1\n",
+                        ""));
     }
 
     @Test
@@ -81,18 +75,13 @@ class CtlTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.out()).isEmpty();
-        assertThat(ran.err())
-                .startsWith("Failed to get leader:  client: etcd cluster is unavailable");
+        assertThat(ran.err()).startsWith("Failed to get leader:  client: etcd cluster is unavailable");
     }
 
     @Test
     void memberListTakesNoArguments() {
         assertThat(ctl("member", "list", "x"))
-                .isEqualTo(
-                        new CtlRun(
-                                1,
-                                "",
-                                "No arguments accepted\nTry: e3fx ctl member list --help\n"));
+                .isEqualTo(new CtlRun(1, "", "No arguments accepted\nTry: e3fx ctl member list --help\n"));
     }
 
     @Test
@@ -102,8 +91,7 @@ class CtlTest {
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"é\\nb\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
         assertThat(ctl("get", "k")).isEqualTo(new CtlRun(0, "é\nb\n", ""));
-        assertThat(ctl("get", "--quorum", "--sort", "/k", "ignored"))
-                .isEqualTo(new CtlRun(0, "é\nb\n", ""));
+        assertThat(ctl("get", "--quorum", "--sort", "/k", "ignored")).isEqualTo(new CtlRun(0, "é\nb\n", ""));
         assertThat(member.lines())
                 .containsExactly(
                         "GET /v2/members",
@@ -130,23 +118,16 @@ class CtlTest {
 
     @Test
     void aMissingKeyFailsWithStatus4() {
-        answer(
-                404,
-                "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
+        answer(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
 
-        assertThat(ctl("get", "/missing"))
-                .isEqualTo(new CtlRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
+        assertThat(ctl("get", "/missing")).isEqualTo(new CtlRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"get", "set"})
     void aKeyIsRequired(String command) {
         assertThat(ctl(command))
-                .isEqualTo(
-                        new CtlRun(
-                                1,
-                                "",
-                                "Error:  key required\nTry: e3fx ctl " + command + " --help\n"));
+                .isEqualTo(new CtlRun(1, "", "Error:  key required\nTry: e3fx ctl " + command + " --help\n"));
     }
 
     @Test
@@ -191,8 +172,7 @@ class CtlTest {
         assertThat(run("v\n", "ctl", "-C", member.endpoint().toString(), "set", "/k"))
                 .isEqualTo(new CtlRun(0, "v\n\n", ""));
         assertThat(member.requests().getLast().body()).isEqualTo("value=v%0A");
-        assertThat(ctl("set", "/k"))
-                .isEqualTo(new CtlRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
+        assertThat(ctl("set", "/k")).isEqualTo(new CtlRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
     }
 
     @Test
@@ -206,8 +186,7 @@ class CtlTest {
                         + "{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":1,\"createdIndex\":1}]}}");
 
         assertThat(ctl("ls", "-r")).isEqualTo(new CtlRun(0, "/b\n/b/x\n/b/e\n/a\n", ""));
-        assertThat(ctl("ls", "--recursive", "-p", "--sort"))
-                .isEqualTo(new CtlRun(0, "/b/\n/b/x\n/b/e/\n/a\n", ""));
+        assertThat(ctl("ls", "--recursive", "-p", "--sort")).isEqualTo(new CtlRun(0, "/b/\n/b/x\n/b/e/\n/a\n", ""));
         assertThat(member.lines().getLast()).isEqualTo("GET /v2/keys/?recursive=true&sorted=true");
     }
 
@@ -226,44 +205,33 @@ class CtlTest {
         String second = nobody();
 
         assertThat(run("", "ctl", "-C", "http://" + first + ",http://" + second, "get", "/k"))
-                .isEqualTo(
-                        new CtlRun(
-                                2,
-                                "",
-                                """
+                .isEqualTo(new CtlRun(2, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: dial tcp %1$s: connect: connection refused
                                 ; error #1: dial tcp %2$s: connect: connection refused
 
                                 error #0: dial tcp %1$s: connect: connection refused
                                 error #1: dial tcp %2$s: connect: connection refused
 
-                                """
-                                        .formatted(first, second)));
+                                """.formatted(first, second)));
     }
 
     @Test
     void withoutSyncNobodyToConnectToIsStatus4() throws IOException {
-        assertThat(run("", "ctl", "--no-sync", "-C", "http://" + nobody(), "get", "/k").status())
+        assertThat(run("", "ctl", "--no-sync", "-C", "http://" + nobody(), "get", "/k")
+                        .status())
                 .isEqualTo(4);
     }
 
     @Test
     void aClusterWithoutALeaderIsToldAsEtcdctlDoes() {
-        answer(
-                500,
-                "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"timed out\",\"index\":0}\n");
+        answer(500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"timed out\",\"index\":0}\n");
 
         String line = "error #0: client: etcd member " + member.endpoint() + " has no leader\n";
         assertThat(run("", "ctl", "--no-sync", "-C", member.endpoint().toString(), "get", "/k"))
-                .isEqualTo(
-                        new CtlRun(
-                                4,
-                                "",
-                                "Error:  client: etcd cluster is unavailable or misconfigured; "
-                                        + line
-                                        + "\n"
-                                        + line
-                                        + "\n"));
+                .isEqualTo(new CtlRun(
+                        4,
+                        "",
+                        "Error:  client: etcd cluster is unavailable or misconfigured; " + line + "\n" + line + "\n"));
     }
 
     @Test
@@ -271,12 +239,11 @@ class CtlTest {
         keys.set((_, out) -> FakeMember.write(out, 404, "text/plain", "", "404 page not found\n"));
 
         assertThat(ctl("get", "/k"))
-                .isEqualTo(
-                        new CtlRun(
-                                4,
-                                "",
-                                "Error:  client: response is invalid json."
-                                        + " The endpoint is probably not valid etcd cluster endpoint\n"));
+                .isEqualTo(new CtlRun(
+                        4,
+                        "",
+                        "Error:  client: response is invalid json."
+                                + " The endpoint is probably not valid etcd cluster endpoint\n"));
     }
 
     @Test
@@ -284,7 +251,8 @@ class CtlTest {
         answer(
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"v\",\"modifiedIndex\":1,\"createdIndex\":1}}");
-        Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString());
+        Map<String, String> environment =
+                Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString());
 
         assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
         assertThat(member.requests()).hasSize(2);
@@ -293,9 +261,11 @@ class CtlTest {
     @ParameterizedTest
     @ValueSource(strings = {"-C", "--endpoints", "-endpoints", "--peers", "--endpoint"})
     void endpointsHaveSeveralNames(String option) {
-        assertThat(run("", "ctl", option, member.endpoint().toString(), "member", "list").status())
+        assertThat(run("", "ctl", option, member.endpoint().toString(), "member", "list")
+                        .status())
                 .isZero();
-        assertThat(run("", "ctl", option + "=" + member.endpoint(), "member", "list").status())
+        assertThat(run("", "ctl", option + "=" + member.endpoint(), "member", "list")
+                        .status())
                 .isZero();
     }
 
@@ -307,11 +277,7 @@ class CtlTest {
         assertThat(run("", "ctl", "nosuch"))
                 .isEqualTo(new CtlRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl --help\n"));
         assertThat(run("", "ctl", "member", "nosuch"))
-                .isEqualTo(
-                        new CtlRun(
-                                3,
-                                "",
-                                "No help topic for 'nosuch'\nTry: e3fx ctl member --help\n"));
+                .isEqualTo(new CtlRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl member --help\n"));
     }
 
     private void answer(int status, String json) {

@@ -23,9 +23,7 @@ class CtlV3Test {
 
     @BeforeEach
     void start() throws IOException {
-        member =
-                new FakeMember(
-                        (_, out) -> FakeMember.write(out, 200, "application/json", "", answer));
+        member = new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", "", answer));
     }
 
     @AfterEach
@@ -57,11 +55,10 @@ class CtlV3Test {
 
     @Test
     void keysArePrintedInEachFormat() {
-        answer =
-                "{"
-                        + HEADER
-                        + ",\"kvs\":[{\"key\":\"YQ==\",\"create_revision\":\"3\",\"mod_revision\":\"4\",\"version\":\"2\","
-                        + "\"value\":\"wqL/Cg==\"}],\"count\":\"1\"}";
+        answer = "{"
+                + HEADER
+                + ",\"kvs\":[{\"key\":\"YQ==\",\"create_revision\":\"3\",\"mod_revision\":\"4\",\"version\":\"2\","
+                + "\"value\":\"wqL/Cg==\"}],\"count\":\"1\"}";
 
         assertThat(ctl("get", "a", "--hex").out()).isEqualTo("\\x61\n\\xc2\\xa2\\xff\\x0a\n");
         assertThat(ctl("get", "a", "-w", "fields").out())
@@ -79,9 +76,7 @@ class CtlV3Test {
         CtlRun ran = ctl("get", "a", flag);
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err())
-                .startsWith(
-                        "Error: " + flag.split("=")[0] + " is not supported here, only by etcdctl");
+        assertThat(ran.err()).startsWith("Error: " + flag.split("=")[0] + " is not supported here, only by etcdctl");
     }
 
     @Test
@@ -93,24 +88,16 @@ class CtlV3Test {
     @Test
     void flagsStandBeforeTheCommandOrBehindIt() {
         CtlRun before =
-                CtlRun.of(
-                        "",
-                        Map.of("ETCDCTL_API", "3"),
-                        "ctl",
-                        "--endpoints=" + member.endpoint(),
-                        "put",
-                        "a",
-                        "b");
-        CtlRun behind =
-                CtlRun.of(
-                        "",
-                        Map.of("ETCDCTL_API", "3"),
-                        "ctl",
-                        "put",
-                        "a",
-                        "b",
-                        "--endpoints",
-                        member.endpoint().toString());
+                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
+        CtlRun behind = CtlRun.of(
+                "",
+                Map.of("ETCDCTL_API", "3"),
+                "ctl",
+                "put",
+                "a",
+                "b",
+                "--endpoints",
+                member.endpoint().toString());
 
         assertThat(before).isEqualTo(new CtlRun(0, "OK\n", "")).isEqualTo(behind);
     }
@@ -119,21 +106,16 @@ class CtlV3Test {
     void aTransactionIsReadFromStandardInput() {
         answer = "{" + HEADER + ",\"succeeded\":true}";
 
-        CtlRun ran =
-                CtlRun.of(
-                        "val(\"a\\x00\") = \"b\"\nmod(\"a\") > \"1\"\n\nput a 'b c'\n\ndel a\n\n",
-                        environment(),
-                        "ctl",
-                        "txn");
+        CtlRun ran = CtlRun.of(
+                "val(\"a\\x00\") = \"b\"\nmod(\"a\") > \"1\"\n\nput a 'b c'\n\ndel a\n\n", environment(), "ctl", "txn");
 
         assertThat(ran).isEqualTo(new CtlRun(0, "SUCCESS\n", ""));
         assertThat(member.requests().getLast().body())
-                .isEqualTo(
-                        ("{'compare':[{'result':'EQUAL','key':'YQA=','target':'VALUE','value':'Yg=='},"
-                                        + "{'result':'GREATER','key':'YQ==','target':'MOD','mod_revision':1}],"
-                                        + "'success':[{'request_put':{'key':'YQ==','value':'YiBj'}}],"
-                                        + "'failure':[{'request_delete_range':{'key':'YQ=='}}]}")
-                                .replace('\'', '"'));
+                .isEqualTo(("{'compare':[{'result':'EQUAL','key':'YQA=','target':'VALUE','value':'Yg=='},"
+                                + "{'result':'GREATER','key':'YQ==','target':'MOD','mod_revision':1}],"
+                                + "'success':[{'request_put':{'key':'YQ==','value':'YiBj'}}],"
+                                + "'failure':[{'request_delete_range':{'key':'YQ=='}}]}")
+                        .replace('\'', '"'));
     }
 
     @Test

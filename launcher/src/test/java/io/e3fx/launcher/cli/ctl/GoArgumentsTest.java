@@ -18,13 +18,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 class GoArgumentsTest {
 
-    private final CommandLine ctl =
-            Ctl.commandLine(
-                    new Console(
-                            InputStream.nullInputStream(),
-                            new PrintStream(OutputStream.nullOutputStream()),
-                            new PrintStream(OutputStream.nullOutputStream())),
-                    Map.of());
+    private final CommandLine ctl = Ctl.commandLine(
+            new Console(
+                    InputStream.nullInputStream(),
+                    new PrintStream(OutputStream.nullOutputStream()),
+                    new PrintStream(OutputStream.nullOutputStream())),
+            Map.of());
 
     @ParameterizedTest
     @CsvSource({
@@ -84,8 +83,7 @@ class GoArgumentsTest {
 
     @Test
     void anEmptyArgumentIsAnArgument() {
-        assertThat(GoArguments.canonical(ctl, List.of("set", "", "")))
-                .containsExactly("set", "--", "", "");
+        assertThat(GoArguments.canonical(ctl, List.of("set", "", ""))).containsExactly("set", "--", "", "");
     }
 
     private List<String> read(String typed) {

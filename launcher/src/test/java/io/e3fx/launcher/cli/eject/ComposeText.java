@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
  */
 final class ComposeText {
 
-    private static final Pattern ENTRY =
-            Pattern.compile("(\"(?:[^\"\\\\]|\\\\[\"\\\\])*\"|[A-Za-z_]+):(?: (.+))?");
+    private static final Pattern ENTRY = Pattern.compile("(\"(?:[^\"\\\\]|\\\\[\"\\\\])*\"|[A-Za-z_]+):(?: (.+))?");
     private static final Pattern SCALAR =
             Pattern.compile("\"(?:[^\"\\\\]|\\\\[\"\\\\])*\"|[A-Za-z0-9_][A-Za-z0-9_./:-]*");
 
@@ -99,9 +98,7 @@ final class ComposeText {
             throw new AssertionError("no scalar: " + text);
         }
         String value =
-                text.startsWith("\"")
-                        ? text.substring(1, text.length() - 1).replaceAll("\\\\(.)", "$1")
-                        : text;
+                text.startsWith("\"") ? text.substring(1, text.length() - 1).replaceAll("\\\\(.)", "$1") : text;
         if (value.replace("$$", "").contains("$")) {
             throw new AssertionError("a variable, which would be replaced: " + text);
         }

@@ -26,25 +26,21 @@ class EjectionTest {
     private static final String AWKWARD = "/tmp/it's ü $HOME 50%\\";
     private static final String JAR = "/lib $x/node/node-1.jar";
     private static final NodeRuntime RUNTIME =
-            new NodeRuntime(
-                    Path.of("/jdk"), Path.of(JAR), Optional.of(Path.of("/lib $x/node/node-1.aot")));
+            new NodeRuntime(Path.of("/jdk"), Path.of(JAR), Optional.of(Path.of("/lib $x/node/node-1.aot")));
 
     private static final Ejection EJECTION = ejection("demo", "etcd1", "etcd2");
 
     private static Ejection ejection(String cluster, String... names) {
         Path folder = Path.of(AWKWARD, cluster);
-        List<MemberLayout> members =
-                IntStream.range(0, names.length)
-                        .mapToObj(i ->
-                                new MemberLayout(
-                                        names[i],
-                                        new MemberPorts(2379 + 10 * i, 2380 + 10 * i),
-                                        Origin.FOUNDER,
-                                        folder.resolve(names[i] + ".etcd"),
-                                        folder.resolve(names[i] + ".log")))
-                        .toList();
-        return new Ejection(
-                new ClusterLayout(folder, members), members, RUNTIME, Optional.of("1000:100"));
+        List<MemberLayout> members = IntStream.range(0, names.length)
+                .mapToObj(i -> new MemberLayout(
+                        names[i],
+                        new MemberPorts(2379 + 10 * i, 2380 + 10 * i),
+                        Origin.FOUNDER,
+                        folder.resolve(names[i] + ".etcd"),
+                        folder.resolve(names[i] + ".log")))
+                .toList();
+        return new Ejection(new ClusterLayout(folder, members), members, RUNTIME, Optional.of("1000:100"));
     }
 
     /** What e3fx itself starts the member with. */
@@ -82,9 +78,7 @@ class EjectionTest {
     void thePowershellScriptIsAsciiWhateverIsInThePaths() {
         String text = EJECTION.text(Format.POWERSHELL);
 
-        assertThat(text)
-                .matches("\\p{ASCII}*")
-                .contains("-FilePath '/jdk/bin/java' -ArgumentList ('-XX:+UseSerialGC ");
+        assertThat(text).matches("\\p{ASCII}*").contains("-FilePath '/jdk/bin/java' -ArgumentList ('-XX:+UseSerialGC ");
         assertThat(text).contains("\"/tmp/it''s ' + [char]252 + ' $HOME 50%\\/demo/etcd1.etcd\"");
     }
 
@@ -94,39 +88,29 @@ class EjectionTest {
 
         List<String> entrypoint = strings(service.get("entrypoint"));
         assertThat(entrypoint.getFirst()).isEqualTo("java");
-        List<String> command =
-                NodeCommand.of(
-                                RUNTIME.withoutCache(),
-                                EJECTION.cluster(),
-                                EJECTION.members().get(1))
-                        .arguments();
-        assertThat(entrypoint.subList(1, entrypoint.size()))
-                .isEqualTo(command.subList(1, command.size()));
+        List<String> command = NodeCommand.of(
+                        RUNTIME.withoutCache(),
+                        EJECTION.cluster(),
+                        EJECTION.members().get(1))
+                .arguments();
+        assertThat(entrypoint.subList(1, entrypoint.size())).isEqualTo(command.subList(1, command.size()));
         List<?> volumes = (List<?>) service.get("volumes");
         assertThat(volumes)
-                .isEqualTo(
-                        List.of(
-                                Map.of(
-                                        "type",
-                                        "bind",
-                                        "source",
-                                        AWKWARD + "/demo",
-                                        "target",
-                                        AWKWARD + "/demo"),
-                                Map.of(
-                                        "type",
-                                        "bind",
-                                        "source",
-                                        "/lib $x/node",
-                                        "target",
-                                        "/lib $x/node",
-                                        "read_only",
-                                        "true")));
+                .isEqualTo(List.of(
+                        Map.of("type", "bind", "source", AWKWARD + "/demo", "target", AWKWARD + "/demo"),
+                        Map.of(
+                                "type",
+                                "bind",
+                                "source",
+                                "/lib $x/node",
+                                "target",
+                                "/lib $x/node",
+                                "read_only",
+                                "true")));
         assertThat(entrypoint)
                 .filteredOn(argument -> argument.contains("/tmp") || argument.contains("/lib"))
                 .hasSize(2)
-                .allMatch(path ->
-                        path.startsWith(AWKWARD + "/demo/") || path.startsWith("/lib $x/node/"));
+                .allMatch(path -> path.startsWith(AWKWARD + "/demo/") || path.startsWith("/lib $x/node/"));
     }
 
     @Test

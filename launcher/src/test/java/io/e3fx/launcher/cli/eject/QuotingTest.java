@@ -15,25 +15,23 @@ import org.junit.jupiter.api.condition.OS;
 /** Each tool's own way of reading gets back what was quoted for it. */
 class QuotingTest {
 
-    private static final List<String> WORDS =
-            List.of(
-                    "plain",
-                    "",
-                    "a b",
-                    "it's",
-                    "say \"hi\"",
-                    "C:\\a b\\",
-                    "\\\\",
-                    "a\\\"b",
-                    "a\\\\\" \\\\",
-                    "$HOME ${x} $(y) `z`",
-                    "50% %h %PATH%",
-                    "ü ‘quoted’ ‚too‛ “and so” 日本 \uD83D\uDE00",
-                    "; & | < > ( ) { } # @ ! ^ ~ * ?",
-                    "--flag=http://127.0.0.1:2379,http://[::1]:2379");
+    private static final List<String> WORDS = List.of(
+            "plain",
+            "",
+            "a b",
+            "it's",
+            "say \"hi\"",
+            "C:\\a b\\",
+            "\\\\",
+            "a\\\"b",
+            "a\\\\\" \\\\",
+            "$HOME ${x} $(y) `z`",
+            "50% %h %PATH%",
+            "ü ‘quoted’ ‚too‛ “and so” 日本 \uD83D\uDE00",
+            "; & | < > ( ) { } # @ ! ^ ~ * ?",
+            "--flag=http://127.0.0.1:2379,http://[::1]:2379");
 
-    private static final Pattern POWERSHELL_TERM =
-            Pattern.compile("'((?:[^']|'')*)'|\\[char\\](\\d+)");
+    private static final Pattern POWERSHELL_TERM = Pattern.compile("'((?:[^']|'')*)'|\\[char\\](\\d+)");
 
     @Test
     void programsOfWindowsTakeTheirCommandLineApartAgain() {
@@ -44,12 +42,11 @@ class QuotingTest {
 
     @Test
     void powershellEvaluatesToTheWordInWhateverCodePageItReadsTheFile() {
-        assertThat(WORDS)
-                .allSatisfy(word -> {
-                    String expression = Quoting.powershell(word);
-                    assertThat(expression).matches("[ -~]*");
-                    assertThat(evaluated(expression)).isEqualTo(word);
-                });
+        assertThat(WORDS).allSatisfy(word -> {
+            String expression = Quoting.powershell(word);
+            assertThat(expression).matches("[ -~]*");
+            assertThat(evaluated(expression)).isEqualTo(word);
+        });
     }
 
     @Test
@@ -57,8 +54,7 @@ class QuotingTest {
     void aShellPassesEachWordOn() throws Exception {
         String line = WORDS.stream().map(Quoting::sh).collect(Collectors.joining(" "));
         Process script = new ProcessBuilder("/bin/sh").redirectErrorStream(true).start();
-        script.getOutputStream()
-                .write(("printf '%s\\n' " + line + "\n").getBytes(StandardCharsets.UTF_8));
+        script.getOutputStream().write(("printf '%s\\n' " + line + "\n").getBytes(StandardCharsets.UTF_8));
         script.getOutputStream().close();
 
         String said = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -111,10 +107,7 @@ class QuotingTest {
 
     /** Literals between single quotes and characters by number, with plus signs between them. */
     private static String evaluated(String expression) {
-        String sum =
-                expression.startsWith("(")
-                        ? expression.substring(1, expression.length() - 1)
-                        : expression;
+        String sum = expression.startsWith("(") ? expression.substring(1, expression.length() - 1) : expression;
         StringBuilder word = new StringBuilder();
         Matcher term = POWERSHELL_TERM.matcher(sum);
         int at = 0;

@@ -31,30 +31,26 @@ class SystemdUnitTest {
     /** Which looks for the program, and knows all settings. */
     @Test
     void systemdFindsNothingWrongWithAUnit() throws Exception {
-        Assumptions.assumeTrue(
-                Files.isExecutable(SYSTEMD_ANALYZE), "systemd-analyze is not installed");
+        Assumptions.assumeTrue(Files.isExecutable(SYSTEMD_ANALYZE), "systemd-analyze is not installed");
         Path jdk = folder.resolve("50% $HOME");
         Path java = Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java"));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
-        MemberLayout member =
-                new MemberLayout(
-                        "etcd1",
-                        new MemberPorts(2379, 2380),
-                        MemberLayout.Origin.FOUNDER,
-                        folder.resolve("etcd1.etcd"),
-                        folder.resolve("etcd1.log"));
-        Ejection ejection =
-                new Ejection(
-                        new ClusterLayout(folder, List.of(member)),
-                        List.of(member),
-                        new NodeRuntime(jdk, folder.resolve("node-1.jar"), Optional.empty()),
-                        Optional.empty());
+        MemberLayout member = new MemberLayout(
+                "etcd1",
+                new MemberPorts(2379, 2380),
+                MemberLayout.Origin.FOUNDER,
+                folder.resolve("etcd1.etcd"),
+                folder.resolve("etcd1.log"));
+        Ejection ejection = new Ejection(
+                new ClusterLayout(folder, List.of(member)),
+                List.of(member),
+                new NodeRuntime(jdk, folder.resolve("node-1.jar"), Optional.empty()),
+                Optional.empty());
         Path unit = folder.resolve("etcd1.service");
         Files.writeString(unit, ejection.text(Ejection.Format.SYSTEMD));
 
-        ProcessBuilder builder =
-                new ProcessBuilder(SYSTEMD_ANALYZE.toString(), "verify", "--user", unit.toString())
-                        .redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(SYSTEMD_ANALYZE.toString(), "verify", "--user", unit.toString())
+                .redirectErrorStream(true);
         builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
         Process verify = builder.start();
         String said = new String(verify.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

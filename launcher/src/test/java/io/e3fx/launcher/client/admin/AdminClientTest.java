@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class AdminClientTest {
 
-    private static final String FAULTS =
-            """
+    private static final String FAULTS = """
             {"faults":[{"effect":"drop","direction":"both","remainingMillis":58000},
              {"effect":"delay","delayMillis":200,"peer":"ad","direction":"out","remainingMillis":1}],
              "clockShiftMillis":-5000}\
@@ -29,26 +28,22 @@ class AdminClientTest {
             MemberFaults faults = admin.faults();
 
             assertThat(faults)
-                    .isEqualTo(
-                            new MemberFaults(
-                                    List.of(
-                                            new MemberFault(
-                                                    new Effect.Drop(),
-                                                    Optional.empty(),
-                                                    Direction.BOTH,
-                                                    Duration.ofSeconds(58)),
-                                            new MemberFault(
-                                                    new Effect.Delay(Duration.ofMillis(200)),
-                                                    Optional.of("ad"),
-                                                    Direction.OUT,
-                                                    Duration.ofMillis(1))),
-                                    Duration.ofSeconds(-5)));
-            assertThat(faults.faults())
-                    .extracting(MemberFault::isTotal)
-                    .containsExactly(true, false);
+                    .isEqualTo(new MemberFaults(
+                            List.of(
+                                    new MemberFault(
+                                            new Effect.Drop(),
+                                            Optional.empty(),
+                                            Direction.BOTH,
+                                            Duration.ofSeconds(58)),
+                                    new MemberFault(
+                                            new Effect.Delay(Duration.ofMillis(200)),
+                                            Optional.of("ad"),
+                                            Direction.OUT,
+                                            Duration.ofMillis(1))),
+                            Duration.ofSeconds(-5)));
+            assertThat(faults.faults()).extracting(MemberFault::isTotal).containsExactly(true, false);
             assertThat(faults.isNone()).isFalse();
-            assertThat(member.requests().getFirst().header("Authorization"))
-                    .contains("Bearer secret");
+            assertThat(member.requests().getFirst().header("Authorization")).contains("Bearer secret");
         }
     }
 
@@ -56,7 +51,8 @@ class AdminClientTest {
     void ordersGoOutAsTheAdministrationTakesThem() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"faults\":[],\"clockShiftMillis\":0}");
                 AdminClient admin = admin(member)) {
-            assertThat(admin.begin(new Effect.Drop(), Duration.ofMinutes(1)).isNone()).isTrue();
+            assertThat(admin.begin(new Effect.Drop(), Duration.ofMinutes(1)).isNone())
+                    .isTrue();
             admin.begin(new Effect.Delay(Duration.ofMillis(200)), Duration.ofSeconds(1));
             admin.begin(new Effect.Refuse(), Duration.ofMillis(5));
             admin.heal();

@@ -15,11 +15,10 @@ class RawRequestTest {
 
     @Test
     void whatWentOutIsReadBackAsItWas() {
-        RawRequest request =
-                RawRequest.ofKey("PUT", "/a b/ü+%/c")
-                        .query("prevIndex", "3")
-                        .form("value", "x=1&y\n+\u00fc\ud83d\ude00")
-                        .form("ttl", "5");
+        RawRequest request = RawRequest.ofKey("PUT", "/a b/ü+%/c")
+                .query("prevIndex", "3")
+                .form("value", "x=1&y\n+\u00fc\ud83d\ude00")
+                .form("ttl", "5");
 
         assertThat(RawRequest.parse("PUT", request.target(), request.bodyText()))
                 .isEqualTo(request);
@@ -27,8 +26,7 @@ class RawRequestTest {
 
     @Test
     void jsonIsNoForm() {
-        RawRequest request =
-                RawRequest.parse("put", "/v2/auth/users/u", Optional.of("{\"user\":\"a=b&c\"}"));
+        RawRequest request = RawRequest.parse("put", "/v2/auth/users/u", Optional.of("{\"user\":\"a=b&c\"}"));
 
         assertThat(request.bodyText()).contains("{\"user\":\"a=b&c\"}");
         assertThat(request.isRead()).isFalse();
@@ -38,9 +36,9 @@ class RawRequestTest {
     void whatIsNoTextAndWhatIsNoMethodAreRefused() {
         assertThatThrownBy(() -> RawRequest.parse("GET", "/v2/keys/%FF", Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> RawRequest.of("PATCH", "/v2/keys/a"))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThat(RawRequest.parse("GET", "/v2/keys/%ef%bf%bd", Optional.empty()).path())
+        assertThatThrownBy(() -> RawRequest.of("PATCH", "/v2/keys/a")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(RawRequest.parse("GET", "/v2/keys/%ef%bf%bd", Optional.empty())
+                        .path())
                 .isEqualTo("/v2/keys/\uFFFD");
     }
 
@@ -53,8 +51,7 @@ class RawRequestTest {
             assertThat(reply.status()).isEqualTo(404);
             assertThat(reply.body()).isEqualTo("{\"errorCode\":100}");
             assertThat(reply.headers()).containsEntry("x-etcd-index", List.of("27"));
-            assertThat(member.requests().getFirst().line())
-                    .isEqualTo("GET /v2/keys/k?quorum=true HTTP/1.1");
+            assertThat(member.requests().getFirst().line()).isEqualTo("GET /v2/keys/k?quorum=true HTTP/1.1");
         }
     }
 

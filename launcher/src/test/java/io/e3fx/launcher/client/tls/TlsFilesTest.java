@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsFilesTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private HttpsServer server;
 
@@ -44,26 +45,21 @@ class TlsFilesTest {
     void start() throws IOException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         SSLContext context = files("ca", "server", "server-key").context();
-        server.setHttpsConfigurator(
-                new HttpsConfigurator(context) {
-                    @Override
-                    public void configure(HttpsParameters parameters) {
-                        SSLParameters ssl = context.getDefaultSSLParameters();
-                        ssl.setNeedClientAuth(true);
-                        parameters.setSSLParameters(ssl);
-                    }
-                });
-        server.createContext(
-                "/version",
-                exchange -> {
-                    byte[] body =
-                            "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}"
-                                    .getBytes(StandardCharsets.UTF_8);
-                    exchange.getResponseHeaders().add("Content-Type", "application/json");
-                    exchange.sendResponseHeaders(200, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        server.setHttpsConfigurator(new HttpsConfigurator(context) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters ssl = context.getDefaultSSLParameters();
+                ssl.setNeedClientAuth(true);
+                parameters.setSSLParameters(ssl);
+            }
+        });
+        server.createContext("/version", exchange -> {
+            byte[] body = "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}".getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
         server.start();
     }
 
@@ -88,14 +84,14 @@ class TlsFilesTest {
         "client-ec.p12,",
         "client-ec-both.pem,"
     })
-    void aKeyIsOpenedWithItsPasswordAndMayStandBesideTheCertificate(
-            String certificate, @Nullable String key) throws Exception {
-        TlsFiles files =
-                new TlsFiles(
-                        Optional.of(resource("ca.pem")),
-                        Optional.of(resource(certificate)),
-                        Optional.ofNullable(key).map(TlsFilesTest::resource));
-        try (V2Client client = client(files.context("s3cret"), server.getAddress().getPort())) {
+    void aKeyIsOpenedWithItsPasswordAndMayStandBesideTheCertificate(String certificate, @Nullable String key)
+            throws Exception {
+        TlsFiles files = new TlsFiles(
+                Optional.of(resource("ca.pem")),
+                Optional.of(resource(certificate)),
+                Optional.ofNullable(key).map(TlsFilesTest::resource));
+        try (V2Client client =
+                client(files.context("s3cret"), server.getAddress().getPort())) {
             assertThat(client.version().value().server()).isEqualTo("3.4.23");
         }
         if (!certificate.contains("both")) {
@@ -108,12 +104,11 @@ class TlsFilesTest {
 
     @Test
     void aServerThatIsNotCheckedMayHaveAnyCertificateAndName() throws Exception {
-        TlsFiles files =
-                new TlsFiles(
-                        Optional.empty(),
-                        Optional.of(file("client-ec")),
-                        Optional.of(file("client-ec-key")),
-                        TlsFiles.Check.OFF);
+        TlsFiles files = new TlsFiles(
+                Optional.empty(),
+                Optional.of(file("client-ec")),
+                Optional.of(file("client-ec-key")),
+                TlsFiles.Check.OFF);
         try (V2Client client = client(files.context(), server.getAddress().getPort())) {
             assertThat(client.version().value().server()).isEqualTo("3.4.23");
         }
@@ -131,9 +126,7 @@ class TlsFilesTest {
             assertThatThrownBy(client::version)
                     .isInstanceOfSatisfying(
                             UnavailableException.class,
-                            e ->
-                                    assertThat(e.attempts().getFirst().kind())
-                                            .isEqualTo(Attempt.Kind.NOT_TRUSTED));
+                            e -> assertThat(e.attempts().getFirst().kind()).isEqualTo(Attempt.Kind.NOT_TRUSTED));
         }
     }
 
@@ -152,14 +145,10 @@ class TlsFilesTest {
     void aConnectionOverTlsThatIsCutMayBeARefusalOfTheCertificate() throws Exception {
         SSLContext context = files("ca", "server", "server-key").context();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-                SSLServerSocket cutting =
-                        (SSLServerSocket)
-                                context.getServerSocketFactory()
-                                        .createServerSocket(
-                                                0, 0, InetAddress.getLoopbackAddress())) {
+                SSLServerSocket cutting = (SSLServerSocket)
+                        context.getServerSocketFactory().createServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             executor.submit(() -> shakeHandsAndHangUp(cutting));
-            try (V2Client client =
-                    client(files("ca", "client-ec", "client-ec-key"), cutting.getLocalPort())) {
+            try (V2Client client = client(files("ca", "client-ec", "client-ec-key"), cutting.getLocalPort())) {
                 assertThatThrownBy(client::version)
                         .isInstanceOf(UnavailableException.class)
                         .hasMessageContaining("the connection was closed")
@@ -180,8 +169,7 @@ class TlsFilesTest {
 
     @Test
     void aCertificateWithoutItsKeyIsRefused() {
-        TlsFiles half =
-                new TlsFiles(Optional.empty(), Optional.of(file("server")), Optional.empty());
+        TlsFiles half = new TlsFiles(Optional.empty(), Optional.of(file("server")), Optional.empty());
 
         assertThatThrownBy(half::context)
                 .isInstanceOf(IOException.class)
@@ -192,14 +180,10 @@ class TlsFilesTest {
     @Test
     void aFileThatIsNotWhatItShouldBeIsNamed() throws IOException {
         Path text = Files.writeString(folder.resolve("text"), "nothing");
-        Path cut =
-                Files.writeString(
-                        folder.resolve("cut"),
-                        "-----BEGIN EC PRIVATE KEY-----\nMHcC\n-----END EC PRIVATE KEY-----\n");
-        Path wrong =
-                Files.writeString(
-                        folder.resolve("wrong"),
-                        "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
+        Path cut = Files.writeString(
+                folder.resolve("cut"), "-----BEGIN EC PRIVATE KEY-----\nMHcC\n-----END EC PRIVATE KEY-----\n");
+        Path wrong = Files.writeString(
+                folder.resolve("wrong"), "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
 
         assertThatThrownBy(() -> PemFiles.certificates(folder.resolve("missing")))
                 .hasMessageEndingWith("missing: no such file");
@@ -207,8 +191,7 @@ class TlsFilesTest {
         assertThatThrownBy(() -> PemFiles.certificates(wrong)).hasMessageContaining("wrong: ");
         assertThatThrownBy(() -> PemFiles.privateKey(text, "")).hasMessageContaining("text: ");
         assertThatThrownBy(() -> PemFiles.privateKey(cut, "")).hasMessageContaining("cut: ");
-        assertThatThrownBy(() -> PemFiles.privateKey(file("encrypted-key"), ""))
-                .hasMessageContaining("is encrypted");
+        assertThatThrownBy(() -> PemFiles.privateKey(file("encrypted-key"), "")).hasMessageContaining("is encrypted");
     }
 
     private V2Client client(TlsFiles files) throws IOException {
@@ -226,8 +209,7 @@ class TlsFilesTest {
     }
 
     private static TlsFiles files(String ca, String certificate, String key) {
-        return new TlsFiles(
-                Optional.of(file(ca)), Optional.of(file(certificate)), Optional.of(file(key)));
+        return new TlsFiles(Optional.of(file(ca)), Optional.of(file(certificate)), Optional.of(file(key)));
     }
 
     private static Path file(String name) {

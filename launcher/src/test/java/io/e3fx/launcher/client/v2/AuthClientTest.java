@@ -19,16 +19,11 @@ class AuthClientTest {
 
     @Test
     void usersComeWithTheNamesOfTheirRoles() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(
-                                200,
-                                "{\"users\":[{\"user\":\"ann\",\"roles\":["
-                                        + READERS
-                                        + "]},{\"user\":\"bob\"}]}\n");
+        try (FakeMember member = FakeMember.json(
+                        200, "{\"users\":[{\"user\":\"ann\",\"roles\":[" + READERS + "]},{\"user\":\"bob\"}]}\n");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().users().value())
-                    .containsExactly(
-                            new User("ann", List.of("readers")), new User("bob", List.of()));
+                    .containsExactly(new User("ann", List.of("readers")), new User("bob", List.of()));
         }
     }
 
@@ -51,20 +46,19 @@ class AuthClientTest {
 
     @Test
     void aUserIsCreatedOrChangedByTheSameRequest() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((asked, out) ->
-                                FakeMember.write(
-                                        out,
-                                        asked.body().contains("new") ? 201 : 200,
-                                        "application/json",
-                                        "",
-                                        "{\"user\":\"ü n\",\"roles\":null}\n"));
+        try (FakeMember member = new FakeMember((asked, out) -> FakeMember.write(
+                        out,
+                        asked.body().contains("new") ? 201 : 200,
+                        "application/json",
+                        "",
+                        "{\"user\":\"ü n\",\"roles\":null}\n"));
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().putUser("ü n", "new").value()).isEqualTo(Put.CREATED);
             assertThat(client.auth().putUser("ü n", "\"old\"").value()).isEqualTo(Put.CHANGED);
-            assertThat(member.lines()).containsOnly("PUT /v2/auth/users/%C3%BC%20n").hasSize(2);
-            assertThat(member.requests().getLast().header("Content-Type"))
-                    .contains("application/json");
+            assertThat(member.lines())
+                    .containsOnly("PUT /v2/auth/users/%C3%BC%20n")
+                    .hasSize(2);
+            assertThat(member.requests().getLast().header("Content-Type")).contains("application/json");
             assertThat(member.requests().getLast().body())
                     .isEqualTo("{\"user\":\"ü n\",\"password\":\"\\\"old\\\"\",\"roles\":null}");
         }
@@ -72,8 +66,7 @@ class AuthClientTest {
 
     @Test
     void rolesAreGrantedAndRevokedByName() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(200, "{\"user\":\"ann\",\"roles\":[\"a\",\"b\"]}\n");
+        try (FakeMember member = FakeMember.json(200, "{\"user\":\"ann\",\"roles\":[\"a\",\"b\"]}\n");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().grantRoles("ann", List.of("a", "b")).value())
                     .isEqualTo(new User("ann", List.of("a", "b")));
@@ -91,7 +84,10 @@ class AuthClientTest {
     void permissionsAreGrantedAndRevokedByPattern() throws Exception {
         try (FakeMember member = FakeMember.json(200, READERS);
                 V2Client client = Clients.client(member.endpoint())) {
-            assertThat(client.auth().grant("readers", Access.READ, List.of("/a/*")).value().read())
+            assertThat(client.auth()
+                            .grant("readers", Access.READ, List.of("/a/*"))
+                            .value()
+                            .read())
                     .containsExactly("/a/*", "/b");
             client.auth().revoke("readers", Access.READ_WRITE, List.of("/x"));
             client.auth().createRole("readers");
@@ -119,15 +115,13 @@ class AuthClientTest {
             client.auth().disable();
 
             assertThat(member.lines())
-                    .containsExactly(
-                            "GET /v2/auth/enable", "PUT /v2/auth/enable", "DELETE /v2/auth/enable");
+                    .containsExactly("GET /v2/auth/enable", "PUT /v2/auth/enable", "DELETE /v2/auth/enable");
         }
     }
 
     @Test
     void aRefusalHasTheMembersWords() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(404, "{\"message\":\"auth: User x does not exist.\"}");
+        try (FakeMember member = FakeMember.json(404, "{\"message\":\"auth: User x does not exist.\"}");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThatThrownBy(() -> client.auth().user("x"))
                     .isInstanceOf(RefusedException.class)
@@ -137,15 +131,12 @@ class AuthClientTest {
 
     @Test
     void usersAndRolesAreRemoved() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(out, 200, "application/json", "", ""));
+        try (FakeMember member = new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", "", ""));
                 V2Client client = Clients.client(member.endpoint())) {
             client.auth().removeUser("ann");
             client.auth().removeRole("readers");
 
-            assertThat(member.lines())
-                    .containsExactly("DELETE /v2/auth/users/ann", "DELETE /v2/auth/roles/readers");
+            assertThat(member.lines()).containsExactly("DELETE /v2/auth/users/ann", "DELETE /v2/auth/roles/readers");
         }
     }
 }

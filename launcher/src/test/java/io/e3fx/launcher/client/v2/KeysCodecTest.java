@@ -26,56 +26,42 @@ class KeysCodecTest {
 
     @Test
     void aSetIsReadWithItsPreviousNode() throws IOException {
-        Event event =
-                read(
-                        "{\"action\":\"set\",\"node\":{\"key\":\"/foo\",\"value\":\"b\",\"modifiedIndex\":9,"
-                                + "\"createdIndex\":9},\"prevNode\":{\"key\":\"/foo\",\"value\":\"a\",\"modifiedIndex\":8,"
-                                + "\"createdIndex\":7}}\n");
+        Event event = read("{\"action\":\"set\",\"node\":{\"key\":\"/foo\",\"value\":\"b\",\"modifiedIndex\":9,"
+                + "\"createdIndex\":9},\"prevNode\":{\"key\":\"/foo\",\"value\":\"a\",\"modifiedIndex\":8,"
+                + "\"createdIndex\":7}}\n");
 
-        assertThat(event)
-                .isEqualTo(
-                        new Event(
-                                Action.SET,
-                                key("/foo", "b", 9, 9),
-                                Optional.of(key("/foo", "a", 8, 7))));
+        assertThat(event).isEqualTo(new Event(Action.SET, key("/foo", "b", 9, 9), Optional.of(key("/foo", "a", 8, 7))));
     }
 
     @Test
     void expirationAndTtlAreRead() throws IOException {
-        Event event =
-                read(
-                        "{\"action\":\"create\",\"node\":{\"key\":\"/t\",\"value\":\"\","
-                                + "\"expiration\":\"2026-01-02T03:04:05.123456789Z\",\"ttl\":7,\"modifiedIndex\":9,\"createdIndex\":9}}");
+        Event event = read(
+                "{\"action\":\"create\",\"node\":{\"key\":\"/t\",\"value\":\"\","
+                        + "\"expiration\":\"2026-01-02T03:04:05.123456789Z\",\"ttl\":7,\"modifiedIndex\":9,\"createdIndex\":9}}");
 
-        assertThat(event.node().expiration())
-                .contains(Instant.parse("2026-01-02T03:04:05.123456789Z"));
+        assertThat(event.node().expiration()).contains(Instant.parse("2026-01-02T03:04:05.123456789Z"));
         assertThat(event.node().ttl()).contains(Duration.ofSeconds(7));
         assertThat(event.node().value()).contains("");
     }
 
     @Test
     void theRootHasNeitherKeyNorIndexes() throws IOException {
-        Event event =
-                read(
-                        "{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
-                                + "\"modifiedIndex\":4,\"createdIndex\":3}]}}");
+        Event event = read("{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
+                + "\"modifiedIndex\":4,\"createdIndex\":3}]}}");
 
         assertThat(event.node()).isEqualTo(directory("/", List.of(key("/a", "1", 4, 3)), 0));
     }
 
     @Test
     void childrenKeepTheirOrderAndTheirChildren() throws IOException {
-        Event event =
-                read(
-                        "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":["
-                                + "{\"key\":\"/d/b\",\"dir\":true,\"nodes\":[{\"key\":\"/d/b/x\",\"value\":\"1\",\"modifiedIndex\":5,"
-                                + "\"createdIndex\":5}],\"modifiedIndex\":5,\"createdIndex\":5},"
-                                + "{\"key\":\"/d/a\",\"dir\":true,\"modifiedIndex\":6,\"createdIndex\":6}],"
-                                + "\"modifiedIndex\":5,\"createdIndex\":5}}");
+        Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":["
+                + "{\"key\":\"/d/b\",\"dir\":true,\"nodes\":[{\"key\":\"/d/b/x\",\"value\":\"1\",\"modifiedIndex\":5,"
+                + "\"createdIndex\":5}],\"modifiedIndex\":5,\"createdIndex\":5},"
+                + "{\"key\":\"/d/a\",\"dir\":true,\"modifiedIndex\":6,\"createdIndex\":6}],"
+                + "\"modifiedIndex\":5,\"createdIndex\":5}}");
 
         KeyNode b = directory("/d/b", List.of(key("/d/b/x", "1", 5, 5)), 5);
-        assertThat(event.node())
-                .isEqualTo(directory("/d", List.of(b, directory("/d/a", List.of(), 6)), 5));
+        assertThat(event.node()).isEqualTo(directory("/d", List.of(b, directory("/d/a", List.of(), 6)), 5));
     }
 
     @Test
@@ -99,10 +85,8 @@ class KeysCodecTest {
 
     @Test
     void goesEscapesAndReplacementCharactersAreRead() throws IOException {
-        Event event =
-                read(
-                        "{\"action\":\"get\",\"node\":{\"key\":\"/\\u003ca\\u0026\\ufffd\",\"value\":\"\\u0000\\n😀"
-                                + "\\u2028\",\"modifiedIndex\":1,\"createdIndex\":1}}");
+        Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/\\u003ca\\u0026\\ufffd\",\"value\":\"\\u0000\\n😀"
+                + "\\u2028\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
         assertThat(event.node()).isEqualTo(key("/<a&\ufffd", "\0\n😀\u2028", 1, 1));
     }
@@ -110,25 +94,19 @@ class KeysCodecTest {
     @Test
     void bytesThatAreNoUtf8BecomeReplacementCharacters() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.write(
-                "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"a"
-                        .getBytes(StandardCharsets.UTF_8));
+        body.write("{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"a".getBytes(StandardCharsets.UTF_8));
         body.write(0xff);
         body.write("\",\"modifiedIndex\":1,\"createdIndex\":1}}".getBytes(StandardCharsets.UTF_8));
 
-        Event event =
-                JsonBody.read(
-                        new ByteArrayInputStream(body.toByteArray()), ENOUGH, KeysCodec::event);
+        Event event = JsonBody.read(new ByteArrayInputStream(body.toByteArray()), ENOUGH, KeysCodec::event);
 
         assertThat(event.node().value()).contains("a\ufffd");
     }
 
     @Test
     void unknownFieldsArePassedOver() throws IOException {
-        Event event =
-                read(
-                        "{\"x\":{\"y\":[1]},\"action\":\"delete\",\"node\":{\"z\":[{}],\"key\":\"/k\","
-                                + "\"modifiedIndex\":2,\"createdIndex\":1}}");
+        Event event = read("{\"x\":{\"y\":[1]},\"action\":\"delete\",\"node\":{\"z\":[{}],\"key\":\"/k\","
+                + "\"modifiedIndex\":2,\"createdIndex\":1}}");
 
         assertThat(event.action()).isEqualTo(Action.DELETE);
         assertThat(event.node().value()).isEmpty();
@@ -160,25 +138,18 @@ class KeysCodecTest {
 
     @Test
     void aBodyAtTheLimitIsReadAndOneBeyondIsNot() throws IOException {
-        byte[] body =
-                "{\"action\":\"get\",\"node\":{\"key\":\"/k\"}}".getBytes(StandardCharsets.UTF_8);
+        byte[] body = "{\"action\":\"get\",\"node\":{\"key\":\"/k\"}}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(
-                        JsonBody.read(new ByteArrayInputStream(body), body.length, KeysCodec::event)
-                                .action())
+        assertThat(JsonBody.read(new ByteArrayInputStream(body), body.length, KeysCodec::event)
+                        .action())
                 .isEqualTo(Action.GET);
-        assertThatThrownBy(() ->
-                        JsonBody.read(
-                                new ByteArrayInputStream(body), body.length - 1, KeysCodec::event))
+        assertThatThrownBy(() -> JsonBody.read(new ByteArrayInputStream(body), body.length - 1, KeysCodec::event))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("limit");
     }
 
     private static Event read(String json) throws IOException {
-        return JsonBody.read(
-                new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)),
-                ENOUGH,
-                KeysCodec::event);
+        return JsonBody.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), ENOUGH, KeysCodec::event);
     }
 
     private static KeyNode key(String key, String value, long modifiedIndex, long createdIndex) {
@@ -194,14 +165,6 @@ class KeysCodecTest {
     }
 
     private static KeyNode directory(String key, List<KeyNode> nodes, long index) {
-        return new KeyNode(
-                key,
-                Optional.empty(),
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                nodes,
-                index,
-                index);
+        return new KeyNode(key, Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
     }
 }

@@ -16,19 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MembersClientTest {
 
-    private static final List<URI> URLS =
-            List.of(URI.create("http://a:2380"), URI.create("http://b:2380"));
+    private static final List<URI> URLS = List.of(URI.create("http://a:2380"), URI.create("http://b:2380"));
 
     @Test
     void anAddedMemberIsReturnedAsTheClusterKnowsIt() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(
-                                201,
-                                "{\"id\":\"ad\",\"name\":\"\",\"peerURLs\":[\"http://a:2380\",\"http://b:2380\"],"
-                                        + "\"clientURLs\":[]}\n");
+        try (FakeMember member = FakeMember.json(
+                        201,
+                        "{\"id\":\"ad\",\"name\":\"\",\"peerURLs\":[\"http://a:2380\",\"http://b:2380\"],"
+                                + "\"clientURLs\":[]}\n");
                 V2Client client = Clients.client(member.endpoint())) {
-            assertThat(client.membership().add(URLS).value())
-                    .isEqualTo(new Member("ad", "", URLS, List.of()));
+            assertThat(client.membership().add(URLS).value()).isEqualTo(new Member("ad", "", URLS, List.of()));
             assertThat(member.lines()).containsExactly("POST /v2/members");
             assertThat(member.requests().getFirst().body())
                     .isEqualTo("{\"peerURLs\":[\"http://a:2380\",\"http://b:2380\"]}");
@@ -71,17 +68,15 @@ class MembersClientTest {
     void aChangeThatTheClusterDoesNotDareIsNotRepeated() throws Exception {
         try (FakeMember member = FakeMember.json(500, "{\"message\":\"Internal Server Error\"}");
                 V2Client client = new V2Client(List.of(member.endpoint(), member.endpoint()))) {
-            assertThatThrownBy(() -> client.membership().add(URLS))
-                    .isInstanceOf(OutcomeUnknownException.class);
+            assertThatThrownBy(() -> client.membership().add(URLS)).isInstanceOf(OutcomeUnknownException.class);
             assertThat(member.lines()).hasSize(1);
         }
     }
 
     private static FakeMember noContent(int status) throws java.io.IOException {
         return new FakeMember((_, out) -> {
-            out.write(
-                    ("HTTP/1.1 " + status + " Whatever\r\nContent-Length: 0\r\n\r\n")
-                            .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+            out.write(("HTTP/1.1 " + status + " Whatever\r\nContent-Length: 0\r\n\r\n")
+                    .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             out.flush();
         });
     }

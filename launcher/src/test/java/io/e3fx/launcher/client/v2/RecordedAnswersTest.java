@@ -37,29 +37,27 @@ class RecordedAnswersTest {
         List<Answer> answers = answers(recording);
         assertThat(answers).hasSizeGreaterThan(20);
         List<Answer> left = new ArrayList<>(answers);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            Answer next = left.removeFirst();
-                            FakeMember.write(
-                                    out,
-                                    next.status(),
-                                    "application/json",
-                                    FakeMember.INDEXES,
-                                    next.body().toString());
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    Answer next = left.removeFirst();
+                    FakeMember.write(
+                            out,
+                            next.status(),
+                            "application/json",
+                            FakeMember.INDEXES,
+                            next.body().toString());
+                });
                 V2Client client = Clients.client(member.endpoint())) {
             for (Answer answer : answers) {
                 if (answer.status() < 300) {
                     Event event = client.set("/any", "value").value();
-                    assertThat(JsonObject.parse(spelled(event).toString()))
-                            .isEqualTo(answer.body());
+                    assertThat(JsonObject.parse(spelled(event).toString())).isEqualTo(answer.body());
                 } else {
                     assertThatThrownBy(() -> client.set("/any", "value"))
                             .isInstanceOfSatisfying(
                                     RefusedException.class,
-                                    refused ->
-                                            assertThat(spelled(refused.error()).toString())
-                                                    .isEqualTo(answer.body().toString()));
+                                    refused -> assertThat(
+                                                    spelled(refused.error()).toString())
+                                            .isEqualTo(answer.body().toString()));
                 }
             }
         }
@@ -73,8 +71,7 @@ class RecordedAnswersTest {
                 JsonObject expected = step.object("expect");
                 JsonObject body = expected.object("body");
                 if (step.text("path").startsWith("/v2/keys")
-                        && (body.fields().containsKey("node")
-                                || body.fields().containsKey("errorCode"))) {
+                        && (body.fields().containsKey("node") || body.fields().containsKey("errorCode"))) {
                     answers.add(new Answer((int) expected.number("status"), body));
                 }
             }
@@ -96,29 +93,23 @@ class RecordedAnswersTest {
     }
 
     private static JsonObject spelled(EtcdError error) {
-        JsonObject all =
-                JsonObject.EMPTY
-                        .with("errorCode", error.errorCode().orElseThrow())
-                        .with("message", error.message());
+        JsonObject all = JsonObject.EMPTY
+                .with("errorCode", error.errorCode().orElseThrow())
+                .with("message", error.message());
         return (error.cause().isPresent() ? all.with("cause", error.cause().get()) : all)
                 .with("index", error.etcdIndex().orElseThrow());
     }
 
     private static JsonObject spelled(Event event) {
         JsonObject all =
-                JsonObject.EMPTY
-                        .with("action", event.action().wireName())
-                        .with("node", spelled(event.node()));
+                JsonObject.EMPTY.with("action", event.action().wireName()).with("node", spelled(event.node()));
         return event.prevNode().isPresent()
                 ? all.with("prevNode", spelled(event.prevNode().get()))
                 : all;
     }
 
     private static JsonObject spelled(KeyNode node) {
-        JsonObject all =
-                node.key().equals("/")
-                        ? JsonObject.EMPTY
-                        : JsonObject.EMPTY.with("key", node.key());
+        JsonObject all = node.key().equals("/") ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key());
         if (node.value().isPresent()) {
             all = all.with("value", node.value().get());
         }
@@ -132,14 +123,12 @@ class RecordedAnswersTest {
             all = all.with("ttl", node.ttl().map(Duration::toSeconds).get());
         }
         if (!node.nodes().isEmpty()) {
-            all =
-                    all.with(
-                            "nodes",
-                            node.nodes().stream().map(RecordedAnswersTest::spelled).toList());
+            all = all.with(
+                    "nodes",
+                    node.nodes().stream().map(RecordedAnswersTest::spelled).toList());
         }
         return node.modifiedIndex() == 0
                 ? all
-                : all.with("modifiedIndex", node.modifiedIndex())
-                        .with("createdIndex", node.createdIndex());
+                : all.with("modifiedIndex", node.modifiedIndex()).with("createdIndex", node.createdIndex());
     }
 }

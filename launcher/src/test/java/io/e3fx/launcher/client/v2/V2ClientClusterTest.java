@@ -34,14 +34,8 @@ class V2ClientClusterTest {
                                     "ade526d28b1f92f7",
                                     "etcd1",
                                     List.of(URI.create("http://etcd1:2380")),
-                                    List.of(
-                                            URI.create("http://0.0.0.0:2379"),
-                                            URI.create("http://a:1"))),
-                            new Member(
-                                    "bd",
-                                    "",
-                                    List.of(URI.create("http://etcd_3:2380")),
-                                    List.of()));
+                                    List.of(URI.create("http://0.0.0.0:2379"), URI.create("http://a:1"))),
+                            new Member("bd", "", List.of(URI.create("http://etcd_3:2380")), List.of()));
         }
     }
 
@@ -61,47 +55,39 @@ class V2ClientClusterTest {
 
     @Test
     void statsAreReadWithOrWithoutALeader() throws Exception {
-        String following =
-                "{\"name\":\"etcd2\",\"id\":\"d2\",\"state\":\"StateFollower\","
-                        + "\"startTime\":\"2026-01-02T04:04:05.5+01:00\",\"leaderInfo\":{\"leader\":\"bd\",\"uptime\":\"1m2.5s\","
-                        + "\"startTime\":\"2026-01-02T03:04:06Z\"},\"recvAppendRequestCnt\":1}";
-        String lost =
-                "{\"name\":\"etcd2\",\"id\":\"d2\",\"state\":\"StatePreCandidate\",\"startTime\":"
-                        + "\"2026-01-02T03:04:05Z\",\"leaderInfo\":{\"leader\":\"\",\"startTime\":\"0001-01-01T00:00:00Z\"}}";
+        String following = "{\"name\":\"etcd2\",\"id\":\"d2\",\"state\":\"StateFollower\","
+                + "\"startTime\":\"2026-01-02T04:04:05.5+01:00\",\"leaderInfo\":{\"leader\":\"bd\",\"uptime\":\"1m2.5s\","
+                + "\"startTime\":\"2026-01-02T03:04:06Z\"},\"recvAppendRequestCnt\":1}";
+        String lost = "{\"name\":\"etcd2\",\"id\":\"d2\",\"state\":\"StatePreCandidate\",\"startTime\":"
+                + "\"2026-01-02T03:04:05Z\",\"leaderInfo\":{\"leader\":\"\",\"startTime\":\"0001-01-01T00:00:00Z\"}}";
         try (FakeMember first = FakeMember.json(200, following);
                 FakeMember second = FakeMember.json(200, lost);
                 V2Client client = client(first.endpoint())) {
             assertThat(client.stats().value())
-                    .isEqualTo(
-                            new MemberStats(
-                                    "d2",
-                                    "etcd2",
-                                    MemberStats.Role.FOLLOWER,
-                                    Optional.of(Instant.parse("2026-01-02T03:04:05.5Z")),
-                                    Optional.of("bd"),
-                                    Optional.of(Instant.parse("2026-01-02T03:04:06Z"))));
+                    .isEqualTo(new MemberStats(
+                            "d2",
+                            "etcd2",
+                            MemberStats.Role.FOLLOWER,
+                            Optional.of(Instant.parse("2026-01-02T03:04:05.5Z")),
+                            Optional.of("bd"),
+                            Optional.of(Instant.parse("2026-01-02T03:04:06Z"))));
             assertThat(client.via(second.endpoint()).stats().value())
-                    .isEqualTo(
-                            new MemberStats(
-                                    "d2",
-                                    "etcd2",
-                                    MemberStats.Role.CANDIDATE,
-                                    Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
-                                    Optional.empty(),
-                                    Optional.empty()));
+                    .isEqualTo(new MemberStats(
+                            "d2",
+                            "etcd2",
+                            MemberStats.Role.CANDIDATE,
+                            Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
+                            Optional.empty(),
+                            Optional.empty()));
         }
     }
 
     @Test
     void healthIsAValueInBothCases() throws Exception {
-        try (FakeMember good =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out, 200, "text/plain", "", "{\"health\":\"true\"}"));
-                FakeMember bad =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out, 503, "text/plain", "", "{\"health\":\"false\"}\n"));
+        try (FakeMember good = new FakeMember(
+                        (_, out) -> FakeMember.write(out, 200, "text/plain", "", "{\"health\":\"true\"}"));
+                FakeMember bad = new FakeMember(
+                        (_, out) -> FakeMember.write(out, 503, "text/plain", "", "{\"health\":\"false\"}\n"));
                 V2Client client = client(good.endpoint())) {
             assertThat(client.health().value()).isEqualTo(Health.HEALTHY);
             assertThat(client.via(bad.endpoint()).health().value()).isEqualTo(Health.UNHEALTHY);
@@ -110,14 +96,8 @@ class V2ClientClusterTest {
 
     @Test
     void machinesAreALine() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out,
-                                        200,
-                                        "text/plain",
-                                        "",
-                                        "http://a:2379, http://b:2379"));
+        try (FakeMember member = new FakeMember(
+                        (_, out) -> FakeMember.write(out, 200, "text/plain", "", "http://a:2379, http://b:2379"));
                 V2Client client = client(member.endpoint())) {
             assertThat(client.machines().value()).containsExactly("http://a:2379", "http://b:2379");
         }

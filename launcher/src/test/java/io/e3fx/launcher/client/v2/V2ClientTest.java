@@ -37,95 +37,72 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class V2ClientTest {
 
-    private static final String NODE =
-            "{\"key\":\"/foo\",\"value\":\"bar\",\"modifiedIndex\":27,\"createdIndex\":20}";
+    private static final String NODE = "{\"key\":\"/foo\",\"value\":\"bar\",\"modifiedIndex\":27,\"createdIndex\":20}";
     private static final String SET = "{\"action\":\"set\",\"node\":" + NODE + "}\n";
     private static final String GET = "{\"action\":\"get\",\"node\":" + NODE + "}\n";
     private static final KeyNode FOO =
-            new KeyNode(
-                    "/foo",
-                    Optional.of("bar"),
-                    false,
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    27,
-                    20);
+            new KeyNode("/foo", Optional.of("bar"), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
 
     @Test
     void aReplyCarriesTheIndexesTheClusterAndWhoAnswered() throws Exception {
         try (FakeMember member = FakeMember.json(200, GET);
                 V2Client client = client(member.endpoint())) {
             assertThat(client.get("/foo"))
-                    .isEqualTo(
-                            new Reply<>(
-                                    FOO,
-                                    OptionalLong.of(27),
-                                    OptionalLong.of(31),
-                                    OptionalLong.of(4),
-                                    Optional.of("8f2a2ec5c0087dcb"),
-                                    member.endpoint()));
+                    .isEqualTo(new Reply<>(
+                            FOO,
+                            OptionalLong.of(27),
+                            OptionalLong.of(31),
+                            OptionalLong.of(4),
+                            Optional.of("8f2a2ec5c0087dcb"),
+                            member.endpoint()));
         }
     }
 
     @Test
     void absentHeadersAreAbsentInTheReply() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out,
-                                        200,
-                                        "application/json",
-                                        "",
-                                        "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}"));
+        try (FakeMember member = new FakeMember((_, out) -> FakeMember.write(
+                        out, 200, "application/json", "", "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}"));
                 V2Client client = client(member.endpoint())) {
             assertThat(client.version())
-                    .isEqualTo(
-                            new Reply<>(
-                                    new ServerVersion("3.4.23", "3.4.0"),
-                                    OptionalLong.empty(),
-                                    OptionalLong.empty(),
-                                    OptionalLong.empty(),
-                                    Optional.empty(),
-                                    member.endpoint()));
+                    .isEqualTo(new Reply<>(
+                            new ServerVersion("3.4.23", "3.4.0"),
+                            OptionalLong.empty(),
+                            OptionalLong.empty(),
+                            OptionalLong.empty(),
+                            Optional.empty(),
+                            member.endpoint()));
         }
     }
 
     @Test
-    void aDirectorysChildrenAreHandedOverAsTheyComeAndAgainWhenAnEndpointFailsInTheirMidst()
-            throws Exception {
-        String first =
-                "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":[" + NODE;
+    void aDirectorysChildrenAreHandedOverAsTheyComeAndAgainWhenAnEndpointFailsInTheirMidst() throws Exception {
+        String first = "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":[" + NODE;
         String rest = "],\"modifiedIndex\":9,\"createdIndex\":9}}";
-        try (FakeMember broken =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, first);
-                            FakeMember.Script.cut();
-                        });
+        try (FakeMember broken = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, first);
+                    FakeMember.Script.cut();
+                });
                 FakeMember whole = FakeMember.json(200, first + "," + NODE + rest);
                 V2Client client = client(broken.endpoint(), whole.endpoint())) {
             List<String> told = new ArrayList<>();
             long[] bytes = new long[1];
-            Reply<KeyNode> reply =
-                    client.list(
-                            "/d",
-                            new Listing() {
-                                @Override
-                                public void begin() {
-                                    told.clear();
-                                }
+            Reply<KeyNode> reply = client.list("/d", new Listing() {
+                @Override
+                public void begin() {
+                    told.clear();
+                }
 
-                                @Override
-                                public void child(KeyNode child) {
-                                    told.add(child.key());
-                                }
+                @Override
+                public void child(KeyNode child) {
+                    told.add(child.key());
+                }
 
-                                @Override
-                                public void received(long count) {
-                                    bytes[0] = count;
-                                }
-                            });
+                @Override
+                public void received(long count) {
+                    bytes[0] = count;
+                }
+            });
             assertThat(told).containsExactly("/foo", "/foo");
             assertThat(bytes[0]).isEqualTo((first + "," + NODE + rest).length());
             assertThat(reply.value().isDirectory()).isTrue();
@@ -162,8 +139,7 @@ class V2ClientTest {
             client.refresh("/k", new Ttl.Seconds(9));
             client.refresh("/k", new Ttl.Seconds(9), Condition.prevIndex(5));
             client.compareAndSwap("/k", "v", Condition.prevIndex(7), Ttl.NONE);
-            client.compareAndSwap(
-                    "/k", "v", new Condition(OptionalLong.of(7), Optional.of("a b")), Ttl.NONE);
+            client.compareAndSwap("/k", "v", new Condition(OptionalLong.of(7), Optional.of("a b")), Ttl.NONE);
             client.createInOrder("/q", "v", Ttl.NONE);
             client.mkdir("/d", Ttl.NONE);
             client.updateDirectory("/d", new Ttl.Seconds(5));
@@ -172,9 +148,7 @@ class V2ClientTest {
             client.deleteRecursively("/d");
             client.compareAndDelete("/k", Condition.prevValue("é"));
 
-            assertThat(
-                            member.requests().stream()
-                                    .map(r -> r.line().replace(" HTTP/1.1", "") + " " + r.body()))
+            assertThat(member.requests().stream().map(r -> r.line().replace(" HTTP/1.1", "") + " " + r.body()))
                     .containsExactly(
                             "PUT /v2/keys/k value=v+w",
                             "PUT /v2/keys/k ttl=2&value=%C3%A9",
@@ -213,22 +187,14 @@ class V2ClientTest {
 
     @Test
     void anErrorOfTheKeysIsARefusalWithItsNumber() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(
-                                404,
-                                "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/foo\",\"index\":7}\n");
+        try (FakeMember member = FakeMember.json(
+                        404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/foo\",\"index\":7}\n");
                 V2Client client = client(member.endpoint())) {
-            RefusedException refused =
-                    catchThrowableOfType(RefusedException.class, () -> client.get("/foo"));
+            RefusedException refused = catchThrowableOfType(RefusedException.class, () -> client.get("/foo"));
 
             assertThat(refused.error())
-                    .isEqualTo(
-                            new EtcdError(
-                                    404,
-                                    OptionalInt.of(100),
-                                    "Key not found",
-                                    Optional.of("/foo"),
-                                    OptionalLong.of(7)));
+                    .isEqualTo(new EtcdError(
+                            404, OptionalInt.of(100), "Key not found", Optional.of("/foo"), OptionalLong.of(7)));
             assertThat(refused).hasMessage("100: Key not found (/foo) [7]");
             assertThat(refused.endpoint()).isEqualTo(member.endpoint());
         }
@@ -236,14 +202,8 @@ class V2ClientTest {
 
     @Test
     void aPageInsteadOfJsonIsAnUnexpectedReply() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(
-                                        out,
-                                        404,
-                                        "text/plain; charset=utf-8",
-                                        "",
-                                        "404 page not found\n"));
+        try (FakeMember member = new FakeMember((_, out) ->
+                        FakeMember.write(out, 404, "text/plain; charset=utf-8", "", "404 page not found\n"));
                 V2Client client = client(member.endpoint())) {
             assertThatThrownBy(() -> client.set("/foo", "x"))
                     .isInstanceOf(UnexpectedReplyException.class)
@@ -254,19 +214,12 @@ class V2ClientTest {
     @Test
     void aReadMovesOnFromWhoeverCannotAnswer() throws Exception {
         try (FakeMember cutting = new FakeMember((_, _) -> FakeMember.Script.cut());
-                FakeMember leaderless =
-                        FakeMember.json(
-                                500,
-                                "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"x\",\"index\":0}");
+                FakeMember leaderless = FakeMember.json(
+                        500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"x\",\"index\":0}");
                 FakeMember garbled = FakeMember.json(200, "{\"action\":");
                 FakeMember good = FakeMember.json(200, GET);
-                V2Client client =
-                        client(
-                                nobody(),
-                                cutting.endpoint(),
-                                leaderless.endpoint(),
-                                garbled.endpoint(),
-                                good.endpoint())) {
+                V2Client client = client(
+                        nobody(), cutting.endpoint(), leaderless.endpoint(), garbled.endpoint(), good.endpoint())) {
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(leaderless.requests())
@@ -288,20 +241,15 @@ class V2ClientTest {
     @Test
     void aReadThatNobodyAnswersNamesEveryAttempt() throws Exception {
         try (FakeMember leaderless =
-                        new FakeMember((_, out) ->
-                                FakeMember.write(out, 503, "text/plain", "", "busy\n"));
+                        new FakeMember((_, out) -> FakeMember.write(out, 503, "text/plain", "", "busy\n"));
                 V2Client client = client(nobody(), leaderless.endpoint())) {
             UnavailableException unavailable =
                     catchThrowableOfType(UnavailableException.class, () -> client.get("/foo"));
 
             assertThat(unavailable.attempts().getFirst().problem()).isEqualTo("connection refused");
             assertThat(unavailable.attempts().getLast())
-                    .isEqualTo(
-                            new Attempt(
-                                    leaderless.endpoint(),
-                                    Attempt.Kind.FAULT,
-                                    "HTTP 503: busy",
-                                    OptionalInt.of(503)));
+                    .isEqualTo(new Attempt(
+                            leaderless.endpoint(), Attempt.Kind.FAULT, "HTTP 503: busy", OptionalInt.of(503)));
         }
     }
 
@@ -316,8 +264,7 @@ class V2ClientTest {
     @Test
     void aWriteThatNobodyTookIsUnavailable() throws Exception {
         try (V2Client client = client(nobody(), nobody())) {
-            assertThatThrownBy(() -> client.set("/foo", "bar"))
-                    .isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> client.set("/foo", "bar")).isInstanceOf(UnavailableException.class);
         }
     }
 
@@ -327,34 +274,29 @@ class V2ClientTest {
                 FakeMember other = FakeMember.json(200, SET);
                 V2Client client = client(cutting.endpoint(), other.endpoint())) {
             OutcomeUnknownException unknown =
-                    catchThrowableOfType(
-                            OutcomeUnknownException.class, () -> client.set("/foo", "bar"));
-            assertThatThrownBy(() -> client.delete("/foo"))
-                    .isInstanceOf(OutcomeUnknownException.class);
+                    catchThrowableOfType(OutcomeUnknownException.class, () -> client.set("/foo", "bar"));
+            assertThatThrownBy(() -> client.delete("/foo")).isInstanceOf(OutcomeUnknownException.class);
             assertThatThrownBy(() -> client.createInOrder("/foo", "x", Ttl.NONE))
                     .isInstanceOf(OutcomeUnknownException.class);
 
             assertThat(unknown.attempt().endpoint()).isEqualTo(cutting.endpoint());
-            assertThat(cutting.lines())
-                    .containsExactly(
-                            "PUT /v2/keys/foo", "DELETE /v2/keys/foo", "POST /v2/keys/foo");
+            assertThat(cutting.lines()).containsExactly("PUT /v2/keys/foo", "DELETE /v2/keys/foo", "POST /v2/keys/foo");
             assertThat(other.requests()).isEmpty();
         }
     }
 
     @Test
     void aWriteWithoutQuorumHasAnUnknownOutcomeWithTheMembersWords() throws Exception {
-        String error =
-                "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
-                        + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n";
+        String error = "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
+                + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n";
         try (FakeMember leaderless = FakeMember.json(500, error);
                 FakeMember other = FakeMember.json(200, SET);
                 V2Client client = client(leaderless.endpoint(), other.endpoint())) {
             OutcomeUnknownException unknown =
-                    catchThrowableOfType(
-                            OutcomeUnknownException.class, () -> client.set("/foo", "bar"));
+                    catchThrowableOfType(OutcomeUnknownException.class, () -> client.set("/foo", "bar"));
 
-            assertThat(unknown.error().orElseThrow().is(ErrorCode.RAFT_INTERNAL)).isTrue();
+            assertThat(unknown.error().orElseThrow().is(ErrorCode.RAFT_INTERNAL))
+                    .isTrue();
             assertThat(other.requests()).isEmpty();
         }
     }
@@ -363,23 +305,20 @@ class V2ClientTest {
     void aWriteWithAGarbledAnswerHasAnUnknownOutcome() throws Exception {
         try (FakeMember garbled = FakeMember.json(200, "{\"action\":");
                 V2Client client = client(garbled.endpoint())) {
-            assertThatThrownBy(() -> client.set("/foo", "bar"))
-                    .isInstanceOf(OutcomeUnknownException.class);
+            assertThatThrownBy(() -> client.set("/foo", "bar")).isInstanceOf(OutcomeUnknownException.class);
         }
     }
 
     @Test
     void aMemberThatDoesNotAnswerIsGivenUpAfterTheLimit() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits =
-                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(50));
+        ClientLimits limits = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
                 V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("no answer within 50 ms");
-            assertThatThrownBy(() -> client.set("/foo", "x"))
-                    .isInstanceOf(OutcomeUnknownException.class);
+            assertThatThrownBy(() -> client.set("/foo", "x")).isInstanceOf(OutcomeUnknownException.class);
             never.countDown();
         }
     }
@@ -387,20 +326,13 @@ class V2ClientTest {
     @Test
     void aBodyThatStopsHalfWayIsGivenUpAfterTheLimit() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits =
-                new ClientLimits(
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(5),
-                        Duration.ofMillis(50),
-                        1 << 20,
-                        1 << 20,
-                        4000);
-        try (FakeMember stopping =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, "{\"action\":");
-                            await(never);
-                        });
+        ClientLimits limits = new ClientLimits(
+                Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
+        try (FakeMember stopping = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, "{\"action\":");
+                    await(never);
+                });
                 V2Client client = new V2Client(List.of(stopping.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
@@ -413,11 +345,10 @@ class V2ClientTest {
     void interruptionEndsAWaitingRequest() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember silent =
-                        new FakeMember((_, _) -> {
-                            asked.countDown();
-                            await(never);
-                        });
+        try (FakeMember silent = new FakeMember((_, _) -> {
+                    asked.countDown();
+                    await(never);
+                });
                 V2Client client = client(silent.endpoint())) {
             FutureTask<Reply<KeyNode>> request = new FutureTask<>(() -> client.get("/foo"));
             Thread thread = Thread.ofVirtual().start(request);
@@ -425,8 +356,7 @@ class V2ClientTest {
 
             thread.interrupt();
 
-            assertThatThrownBy(() -> request.get(10, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> request.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
             never.countDown();
         }
     }
@@ -435,10 +365,8 @@ class V2ClientTest {
     void whatCannotBeSentIsRefusedBeforehand() throws Exception {
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = client(member.endpoint())) {
-            assertThatThrownBy(() -> client.get("/" + "x".repeat(4000)))
-                    .isInstanceOf(RefusedException.class);
-            assertThatThrownBy(() -> client.set("/k", "\ud800"))
-                    .isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> client.get("/" + "x".repeat(4000))).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> client.set("/k", "\ud800")).isInstanceOf(RefusedException.class);
             client.get("/" + "x".repeat(4000 - "/v2/keys/".length()));
 
             assertThat(member.requests()).hasSize(1);
@@ -447,18 +375,16 @@ class V2ClientTest {
 
     @Test
     void existsAsksForTheHeadAlone() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((asked, out) -> {
-                            boolean known = asked.line().contains("known");
-                            out.write(
-                                    ("HTTP/1.1 "
-                                                    + (known ? "200 OK" : "404 Not Found")
-                                                    + "\r\n"
-                                                    + FakeMember.INDEXES
-                                                    + "Content-Type: application/json\r\nContent-Length: 70\r\n\r\n")
-                                            .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-                            out.flush();
-                        });
+        try (FakeMember member = new FakeMember((asked, out) -> {
+                    boolean known = asked.line().contains("known");
+                    out.write(("HTTP/1.1 "
+                                    + (known ? "200 OK" : "404 Not Found")
+                                    + "\r\n"
+                                    + FakeMember.INDEXES
+                                    + "Content-Type: application/json\r\nContent-Length: 70\r\n\r\n")
+                            .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+                    out.flush();
+                });
                 V2Client client = client(member.endpoint())) {
             assertThat(client.exists("/known").value()).isTrue();
             assertThat(client.exists("/other").value()).isFalse();

@@ -31,30 +31,27 @@ class WatchTest {
 
     @Test
     void aPollAsksFromItsIndexAndReturnsOneEvent() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, event(9));
-                            FakeMember.chunk(out, "");
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, event(9));
+                    FakeMember.chunk(out, "");
+                });
                 V2Client client = client(member)) {
             Reply<Optional<Event>> reply = client.poll(Watch.subtree("/a b").from(9), LONG);
 
             assertThat(reply.value()).map(e -> e.node().modifiedIndex()).contains(9L);
             assertThat(reply.etcdIndex()).hasValue(27);
-            assertThat(member.lines())
-                    .containsExactly("GET /v2/keys/a%20b?recursive=true&wait=true&waitIndex=9");
+            assertThat(member.lines()).containsExactly("GET /v2/keys/a%20b?recursive=true&wait=true&waitIndex=9");
         }
     }
 
     @Test
     void aPollGivesUpAfterItsTimeButKnowsTheIndexOfItsBeginning() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    await(never);
+                });
                 V2Client client = client(member)) {
             Reply<Optional<Event>> reply = client.poll(Watch.key("/a"), Duration.ofMillis(20));
 
@@ -66,11 +63,10 @@ class WatchTest {
 
     @Test
     void aPollThatTheMemberEndsWithoutAnEventIsUnavailable() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, "");
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, "");
+                });
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.poll(Watch.key("/a"), LONG))
                     .isInstanceOf(UnavailableException.class)
@@ -81,33 +77,30 @@ class WatchTest {
     @Test
     void awaitingGoesOnWhereABrokenConnectionBeganAndMissesNothing() throws Exception {
         AtomicInteger asked = new AtomicInteger();
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            if (asked.incrementAndGet() == 1) {
-                                untilTheClientReads(out);
-                                FakeMember.Script.cut();
-                            }
-                            FakeMember.chunk(out, event(28));
-                            FakeMember.chunk(out, "");
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    if (asked.incrementAndGet() == 1) {
+                        untilTheClientReads(out);
+                        FakeMember.Script.cut();
+                    }
+                    FakeMember.chunk(out, event(28));
+                    FakeMember.chunk(out, "");
+                });
                 V2Client client = client(member)) {
             Reply<Event> reply = client.await(Watch.key("/a"));
 
             assertThat(reply.value().node().modifiedIndex()).isEqualTo(28);
             assertThat(member.lines())
-                    .containsExactly(
-                            "GET /v2/keys/a?wait=true", "GET /v2/keys/a?wait=true&waitIndex=28");
+                    .containsExactly("GET /v2/keys/a?wait=true", "GET /v2/keys/a?wait=true&waitIndex=28");
         }
     }
 
     @Test
     void awaitingEndsWhenAMemberLetsEachWatchGoAtOnce() throws Exception {
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, "");
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, "");
+                });
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.await(Watch.key("/a")))
                     .isInstanceOf(UnavailableException.class)
@@ -120,58 +113,52 @@ class WatchTest {
     void awaitingCanBeInterrupted() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            begun.countDown();
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    begun.countDown();
+                    await(never);
+                });
                 V2Client client = client(member)) {
-            FutureTask<Reply<Event>> waiting =
-                    new FutureTask<>(() -> client.await(Watch.key("/a")));
+            FutureTask<Reply<Event>> waiting = new FutureTask<>(() -> client.await(Watch.key("/a")));
             Thread thread = Thread.ofVirtual().start(waiting);
             begun.await();
             thread.interrupt();
 
-            assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
             never.countDown();
         }
     }
 
     @Test
     void aClearedHistoryIsARefusalWith401() throws Exception {
-        try (FakeMember member =
-                        FakeMember.json(
-                                400,
-                                "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\","
-                                        + "\"cause\":\"the requested history has been cleared [9/1]\",\"index\":1009}\n");
+        try (FakeMember member = FakeMember.json(
+                        400,
+                        "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\","
+                                + "\"cause\":\"the requested history has been cleared [9/1]\",\"index\":1009}\n");
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.poll(Watch.key("/a").from(1), LONG))
                     .isInstanceOfSatisfying(
                             RefusedException.class,
-                            e -> assertThat(e.error().is(ErrorCode.EVENT_INDEX_CLEARED)).isTrue());
+                            e -> assertThat(e.error().is(ErrorCode.EVENT_INDEX_CLEARED))
+                                    .isTrue());
         }
     }
 
     @Test
     void aStreamDeliversEventsHoweverTheyAreCut() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, event(28) + event(29).substring(0, 20));
-                            FakeMember.chunk(out, event(29).substring(20) + "\n\n");
-                            FakeMember.chunk(out, event(30));
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, event(28) + event(29).substring(0, 20));
+                    FakeMember.chunk(out, event(29).substring(20) + "\n\n");
+                    FakeMember.chunk(out, event(30));
+                    await(never);
+                });
                 V2Client client = client(member);
                 WatchStream stream = client.stream(Watch.subtree("/"))) {
             assertThat(stream.start().etcdIndex()).hasValue(27);
-            assertThat(List.of(next(stream), next(stream), next(stream)))
-                    .containsExactly(28L, 29L, 30L);
-            assertThat(member.lines())
-                    .containsExactly("GET /v2/keys/?recursive=true&stream=true&wait=true");
+            assertThat(List.of(next(stream), next(stream), next(stream))).containsExactly(28L, 29L, 30L);
+            assertThat(member.lines()).containsExactly("GET /v2/keys/?recursive=true&stream=true&wait=true");
             never.countDown();
         }
     }
@@ -179,12 +166,11 @@ class WatchTest {
     @Test
     void closingAStreamEndsAWaitingReaderAtOnce() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, event(28));
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, event(28));
+                    await(never);
+                });
                 V2Client client = client(member)) {
             WatchStream stream = client.stream(Watch.key("/a"));
             assertThat(next(stream)).isEqualTo(28);
@@ -202,11 +188,10 @@ class WatchTest {
     @Test
     void closingTheClientEndsItsStreams() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                new FakeMember((_, out) -> {
-                    FakeMember.begin(out, FakeMember.INDEXES);
-                    await(never);
-                })) {
+        try (FakeMember member = new FakeMember((_, out) -> {
+            FakeMember.begin(out, FakeMember.INDEXES);
+            await(never);
+        })) {
             V2Client client = client(member);
             WatchStream stream = client.stream(Watch.key("/a"));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
@@ -214,8 +199,7 @@ class WatchTest {
 
             client.close();
 
-            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(UnavailableException.class);
             never.countDown();
         }
     }
@@ -223,11 +207,10 @@ class WatchTest {
     @Test
     void interruptingAWaitingReaderClosesTheStream() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    await(never);
+                });
                 V2Client client = client(member)) {
             WatchStream stream = client.stream(Watch.key("/a"));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
@@ -235,8 +218,7 @@ class WatchTest {
 
             thread.interrupt();
 
-            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
             assertThat(stream.next()).isEmpty();
             never.countDown();
         }
@@ -246,15 +228,14 @@ class WatchTest {
     void aStreamThatTheMemberEndsIsOverAndOneThatBreaksIsUnavailable() throws Exception {
         // Cut only when the client has the stream: the JDK may tell a break before the headers.
         CountDownLatch bothOpen = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((asked, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            if (asked.line().contains("broken")) {
-                                await(bothOpen);
-                                FakeMember.Script.cut();
-                            }
-                            FakeMember.chunk(out, "");
-                        });
+        try (FakeMember member = new FakeMember((asked, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    if (asked.line().contains("broken")) {
+                        await(bothOpen);
+                        FakeMember.Script.cut();
+                    }
+                    FakeMember.chunk(out, "");
+                });
                 V2Client client = client(member);
                 WatchStream ended = client.stream(Watch.key("/ended"));
                 WatchStream broken = client.stream(Watch.key("/broken"))) {
@@ -269,13 +250,12 @@ class WatchTest {
         ClientLimits limits =
                 new ClientLimits(LONG, LONG, LONG, 1 << 20, event(28).length() - 1, 4000);
         CountDownLatch never = new CountDownLatch(1);
-        try (FakeMember member =
-                        new FakeMember((_, out) -> {
-                            FakeMember.begin(out, FakeMember.INDEXES);
-                            FakeMember.chunk(out, event(28));
-                            FakeMember.chunk(out, event(123456));
-                            await(never);
-                        });
+        try (FakeMember member = new FakeMember((_, out) -> {
+                    FakeMember.begin(out, FakeMember.INDEXES);
+                    FakeMember.chunk(out, event(28));
+                    FakeMember.chunk(out, event(123456));
+                    await(never);
+                });
                 V2Client client = new V2Client(List.of(member.endpoint()), limits);
                 WatchStream stream = client.stream(Watch.key("/a"))) {
             assertThat(next(stream)).isEqualTo(28);

@@ -19,13 +19,9 @@ class GrpcErrorsTest {
         "2, auth: permission denied, false",
         "5, etcdserver: requested lease not found, false"
     })
-    void onlyAClearRejectionMeansThatATransactionWasNotApplied(
-            int status, String text, boolean isUnknown) throws Exception {
-        assertThat(
-                        GrpcErrors.of(
-                                Endpoint.parse("127.0.0.1:2379"),
-                                V3Method.TXN,
-                                new GrpcException(status, text)))
+    void onlyAClearRejectionMeansThatATransactionWasNotApplied(int status, String text, boolean isUnknown)
+            throws Exception {
+        assertThat(GrpcErrors.of(Endpoint.parse("127.0.0.1:2379"), V3Method.TXN, new GrpcException(status, text)))
                 .isInstanceOf(isUnknown ? OutcomeUnknownException.class : RefusedException.class);
     }
 }

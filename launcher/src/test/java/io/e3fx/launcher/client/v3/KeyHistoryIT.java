@@ -25,8 +25,7 @@ class KeyHistoryIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsNotCompactedIsToldUpToNow(V3ClientIT.Kind kind, @TempDir Path folder)
-            throws Exception {
+    void whatIsNotCompactedIsToldUpToNow(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults())) {
             assertThat(past(client, "/", Watch.Scope.SUBTREE).told).isEmpty();
@@ -37,38 +36,30 @@ class KeyHistoryIT {
             set(client, "/ab", "no part of it");
             set(client, "/a/b/c", "4");
             assertThat(past(client, "/a/key", Watch.Scope.KEY))
-                    .isEqualTo(
-                            new Past(
-                                    0,
-                                    List.of(
-                                            "CREATE /a/key null>1",
-                                            "SET /a/key 1>2",
-                                            "DELETE /a/key 2>null",
-                                            "CREATE /a/key null>3")));
-            long before = client.write(new Write.DeleteTree("/a")).value().node().modifiedIndex();
-            assertThat(past(client, "/a/key", Watch.Scope.KEY).told)
-                    .hasSize(5)
-                    .endsWith("DELETE /a/key 3>null");
+                    .isEqualTo(new Past(
+                            0,
+                            List.of(
+                                    "CREATE /a/key null>1",
+                                    "SET /a/key 1>2",
+                                    "DELETE /a/key 2>null",
+                                    "CREATE /a/key null>3")));
+            long before =
+                    client.write(new Write.DeleteTree("/a")).value().node().modifiedIndex();
+            assertThat(past(client, "/a/key", Watch.Scope.KEY).told).hasSize(5).endsWith("DELETE /a/key 3>null");
 
             set(client, "/a/key", "5");
             client.maintenance().compact(before - 1);
             assertThat(past(client, "/a", Watch.Scope.SUBTREE))
-                    .isEqualTo(
-                            new Past(
-                                    before - 1,
-                                    List.of(
-                                            "DELETE /a/b/c 4>null",
-                                            "DELETE /a/key 3>null",
-                                            "CREATE /a/key null>5")));
-            assertThat(past(client, "/ab", Watch.Scope.KEY))
-                    .isEqualTo(new Past(before - 1, List.of()));
+                    .isEqualTo(new Past(
+                            before - 1,
+                            List.of("DELETE /a/b/c 4>null", "DELETE /a/key 3>null", "CREATE /a/key null>5")));
+            assertThat(past(client, "/ab", Watch.Scope.KEY)).isEqualTo(new Past(before - 1, List.of()));
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void whoMayNotReadAllIsToldWhatHappenedWhereHeMay(V3ClientIT.Kind kind, @TempDir Path folder)
-            throws Exception {
+    void whoMayNotReadAllIsToldWhatHappenedWhereHeMay(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
             set(root, "/app/mine/a", "1");
@@ -83,17 +74,14 @@ class KeyHistoryIT {
                         .containsExactly("CREATE /app/mine/a null>1");
                 assertThat(past(user, "/", Watch.Scope.SUBTREE).told)
                         .containsExactly(
-                                "CREATE /app/mine/a null>1",
-                                "CREATE /app/mine/b null>2",
-                                "DELETE /app/mine/b 2>null");
+                                "CREATE /app/mine/a null>1", "CREATE /app/mine/b null>2", "DELETE /app/mine/b 2>null");
                 assertThat(past(user, "/app/mine/b", Watch.Scope.KEY).told).hasSize(2);
                 long newest = user.confirm().etcdIndex().orElseThrow();
                 Credentials admin = new Credentials("root", "r");
                 try (V3Client all = client(own, ClientOptions.defaults().withCredentials(admin))) {
                     all.maintenance().compact(newest);
                 }
-                assertThat(past(user, "/app/mine", Watch.Scope.SUBTREE))
-                        .isEqualTo(new Past(newest, List.of()));
+                assertThat(past(user, "/app/mine", Watch.Scope.SUBTREE)).isEqualTo(new Past(newest, List.of()));
             }
         }
     }
@@ -103,20 +91,15 @@ class KeyHistoryIT {
 
     private static Past past(V3Client client, String key, Watch.Scope scope) throws Exception {
         List<String> told = new ArrayList<>();
-        long compacted =
-                client.past(
-                        key,
-                        scope,
-                        event ->
-                                told.add(
-                                        "%s %s %s>%s"
-                                                .formatted(
-                                                        event.action(),
-                                                        event.node().key(),
-                                                        event.prevNode()
-                                                                .flatMap(KeyNode::value)
-                                                                .orElse(null),
-                                                        event.node().value().orElse(null))));
+        long compacted = client.past(
+                key,
+                scope,
+                event -> told.add("%s %s %s>%s"
+                        .formatted(
+                                event.action(),
+                                event.node().key(),
+                                event.prevNode().flatMap(KeyNode::value).orElse(null),
+                                event.node().value().orElse(null))));
         return new Past(compacted, told);
     }
 

@@ -19,14 +19,7 @@ class KeyNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "foo, /~foo",
-        "foo/bar, /~foo/bar",
-        "/, /∅~",
-        "//, /∅~/∅~",
-        "/a/, /a/∅~",
-        "/a//b, /a/∅~/b",
-        "a/, /~a/∅~"
+    @CsvSource({"foo, /~foo", "foo/bar, /~foo/bar", "/, /∅~", "//, /∅~/∅~", "/a/, /a/∅~", "/a//b, /a/∅~/b", "a/, /~a/∅~"
     })
     void whatNoPathCanSayIsMarked(String key, String path) {
         String marked = path.replace('~', '\u2060');
@@ -69,8 +62,7 @@ class KeyNamesTest {
         "':', a:b, '', b",
         "':', :a:b, '', :b"
     })
-    void aKeyThatIsMovedKeepsItsNameOnly(
-            char separator, String key, String directory, String moved) {
+    void aKeyThatIsMovedKeepsItsNameOnly(char separator, String key, String directory, String moved) {
         String to = directory.isEmpty() ? "/" : KeyNames.path(directory, separator);
         String path = KeyNames.in(to, KeyNames.path(key, separator), separator);
         assertThat(path).isEqualTo(KeyNames.path(moved, separator));
@@ -98,9 +90,7 @@ class KeyNamesTest {
     @Test
     void anyBytesComeBack() {
         Random random = new Random(1);
-        String[] parts = {
-            "/", ":", "-", "a", "\u2060", "\uFE01", "\u2215", "∅", "(", ")", "\u00ff", "😀", "_"
-        };
+        String[] parts = {"/", ":", "-", "a", "\u2060", "\uFE01", "\u2215", "∅", "(", ")", "\u00ff", "😀", "_"};
         for (int round = 0; round < 300_000; round++) {
             ByteString key = ByteString.EMPTY;
             for (int part = random.nextInt(6); part >= 0; part--) {

@@ -35,20 +35,16 @@ class LeaseCleanupTest {
         "UNAVAILABLE, etcdserver: request timed out, false",
         "UNKNOWN, context deadline exceeded, false"
     })
-    void aNewLeaseIsRevokedOnlyIfThePutWasCertainlyNotApplied(
-            Status.Code code, String message, boolean isRevoked) throws Exception {
+    void aNewLeaseIsRevokedOnlyIfThePutWasCertainlyNotApplied(Status.Code code, String message, boolean isRevoked)
+            throws Exception {
         Leases leases = new Leases();
-        Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(leases)
-                        .addService(new FailingKv(code.toStatus().withDescription(message)))
-                        .build()
-                        .start();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(leases)
+                .addService(new FailingKv(code.toStatus().withDescription(message)))
+                .build()
+                .start();
         try (V3Client client =
-                new V3Client(
-                        Endpoint.parseList("http://127.0.0.1:" + server.getPort()),
-                        ClientOptions.defaults())) {
+                new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults())) {
             assertThatThrownBy(() -> client.write(new Write.Set("/a", "v", new Ttl.Seconds(60))))
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining(message);
@@ -75,15 +71,13 @@ class LeaseCleanupTest {
         private volatile boolean isRevoked;
 
         @Override
-        public void leaseGrant(
-                LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> response) {
+        public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> response) {
             response.onNext(LeaseGrantResponse.newBuilder().setID(7).build());
             response.onCompleted();
         }
 
         @Override
-        public void leaseRevoke(
-                LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> response) {
+        public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> response) {
             isRevoked = true;
             response.onNext(LeaseRevokeResponse.getDefaultInstance());
             response.onCompleted();

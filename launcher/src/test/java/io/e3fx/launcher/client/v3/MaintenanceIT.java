@@ -39,8 +39,7 @@ class MaintenanceIT {
 
     @ParameterizedTest
     @EnumSource
-    void membersAreCompactedDefragmentedDisarmedAndLedByOthers(Kind kind, @TempDir Path folder)
-            throws Exception {
+    void membersAreCompactedDefragmentedDisarmedAndLedByOthers(Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults())) {
             List<Endpoint> members = V3ClientIT.endpoints(own);
@@ -55,26 +54,21 @@ class MaintenanceIT {
             assertThat(client.past("/big", Watch.Scope.KEY, _ -> {})).isEqualTo(newest);
             refused(() -> maintenance.compact(newest), ErrorCode.EVENT_INDEX_CLEARED);
             for (Endpoint member : members) {
-                ClusterFixture.await(
-                        "it is forgotten and given back",
-                        ClusterFixture.PATIENCE,
-                        () -> {
-                            maintenance.defragment(member);
-                            return maintenance.status(member).bytes() < 2_000_000;
-                        });
+                ClusterFixture.await("it is forgotten and given back", ClusterFixture.PATIENCE, () -> {
+                    maintenance.defragment(member);
+                    return maintenance.status(member).bytes() < 2_000_000;
+                });
             }
 
             Alarm alarm = new Alarm(client.members().value().getLast().id(), Alarm.Kind.NOSPACE);
-            var _ =
-                    client.calls()
-                            .ask(
-                                    V3Method.ALARM,
-                                    AlarmRequest.newBuilder()
-                                            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                                            .setMemberID(
-                                                    Long.parseUnsignedLong(alarm.memberId(), 16))
-                                            .setAlarm(AlarmType.NOSPACE)
-                                            .build());
+            var _ = client.calls()
+                    .ask(
+                            V3Method.ALARM,
+                            AlarmRequest.newBuilder()
+                                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                    .setMemberID(Long.parseUnsignedLong(alarm.memberId(), 16))
+                                    .setAlarm(AlarmType.NOSPACE)
+                                    .build());
             awaitAlarms(maintenance, members, List.of(alarm));
             maintenance.disarm(alarm);
             awaitAlarms(maintenance, members, List.of());
@@ -92,8 +86,7 @@ class MaintenanceIT {
 
     @ParameterizedTest
     @EnumSource
-    void theDatabaseIsReadAsAFileThatEtcdctlTakes(Kind kind, @TempDir Path folder)
-            throws Exception {
+    void theDatabaseIsReadAsAFileThatEtcdctlTakes(Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults().withWriting(() -> false))) {
             Endpoint member = V3ClientIT.endpoints(own).getFirst();
@@ -107,21 +100,18 @@ class MaintenanceIT {
             }
             Path file = folder.resolve("snapshot.db");
             try (OutputStream out = Files.newOutputStream(file)) {
-                maintenance.snapshot(
-                        member,
-                        (part, _) -> {
-                            out.write(part);
-                            return true;
-                        });
+                maintenance.snapshot(member, (part, _) -> {
+                    out.write(part);
+                    return true;
+                });
             }
             assertThat(etcdctl("snapshot", "status", file.toString())).contains("kB");
-            assertThat(
-                            etcdctl(
-                                    "snapshot",
-                                    "restore",
-                                    file.toString(),
-                                    "--data-dir",
-                                    folder.resolve("restored").toString()))
+            assertThat(etcdctl(
+                            "snapshot",
+                            "restore",
+                            file.toString(),
+                            "--data-dir",
+                            folder.resolve("restored").toString()))
                     .doesNotContain("Error");
         }
     }
@@ -133,17 +123,13 @@ class MaintenanceIT {
                 V3Client root = client(own, ClientOptions.defaults())) {
             Endpoint member = V3ClientIT.endpoints(own).getFirst();
             var _ = root.write(new Write.Set("/a", "1", Ttl.NONE));
-            try (V3Client readOnly =
-                    client(own, ClientOptions.defaults().withWriting(() -> false))) {
+            try (V3Client readOnly = client(own, ClientOptions.defaults().withWriting(() -> false))) {
                 refused(() -> readOnly.maintenance().compact(2), ErrorCode.READ_ONLY);
                 refused(() -> readOnly.maintenance().defragment(member), ErrorCode.READ_ONLY);
             }
             V3ClientIT.enableAuth(root);
             try (V3Client user =
-                    client(
-                            own,
-                            ClientOptions.defaults()
-                                    .withCredentials(new Credentials("anna", "pass")))) {
+                    client(own, ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")))) {
                 refused(() -> user.maintenance().defragment(member), ErrorCode.UNAUTHORIZED);
             }
         }
@@ -154,17 +140,16 @@ class MaintenanceIT {
         long newest = 0;
         for (int version = 0; version < 10; version++) {
             String value = Integer.toString(version).repeat(500_000);
-            newest =
-                    client.write(new Write.Set("/big", value, Ttl.NONE))
-                            .value()
-                            .node()
-                            .modifiedIndex();
+            newest = client.write(new Write.Set("/big", value, Ttl.NONE))
+                    .value()
+                    .node()
+                    .modifiedIndex();
         }
         return newest;
     }
 
-    private static void awaitAlarms(
-            Maintenance maintenance, List<Endpoint> members, List<Alarm> alarms) throws Exception {
+    private static void awaitAlarms(Maintenance maintenance, List<Endpoint> members, List<Alarm> alarms)
+            throws Exception {
         for (Endpoint member : members) {
             ClusterFixture.await(
                     "alarms " + alarms,
@@ -194,14 +179,12 @@ class MaintenanceIT {
         builder.command().addAll(List.of(arguments));
         builder.environment().put("ETCDCTL_API", "3");
         Process process = builder.redirectErrorStream(true).start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(printed).isZero();
         return printed;
     }
 
     private static V3Client client(AutoCloseable own, ClientOptions options) {
-        return new V3Client(
-                V3ClientIT.endpoints(own), options.withCluster(new ClusterIdentity("/")));
+        return new V3Client(V3ClientIT.endpoints(own), options.withCluster(new ClusterIdentity("/")));
     }
 }

@@ -26,13 +26,12 @@ class SubtreeListingIT {
 
     @ParameterizedTest
     @EnumSource
-    void eachKeyAndDirectoryIsToldOnceAsFarAsTheUserMaySeeIt(
-            V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
+    void eachKeyAndDirectoryIsToldOnceAsFarAsTheUserMaySeeIt(V3ClientIT.Kind kind, @TempDir Path folder)
+            throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
             assertThat(root.listAll("/", new Told())).isFalse();
-            for (String key :
-                    List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
+            for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
             root.write(new Write.Set("/app/timed", "7", Ttl.of(Duration.ofSeconds(500))));
@@ -72,26 +71,26 @@ class SubtreeListingIT {
 
     @ParameterizedTest
     @EnumSource
-    void aCompactionMeanwhileDoesNotEndIt(V3ClientIT.Kind kind, @TempDir Path folder)
-            throws Exception {
+    void aCompactionMeanwhileDoesNotEndIt(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults())) {
             for (int number = 0; number < 150; number++) {
                 set(client, "/many/%03d".formatted(number), number);
             }
-            Told told =
-                    new Told() {
-                        @Override
-                        public void child(KeyNode child) {
-                            if (nodes.isEmpty()) {
-                                compact(client);
-                            }
-                            super.child(child);
-                        }
-                    };
+            Told told = new Told() {
+                @Override
+                public void child(KeyNode child) {
+                    if (nodes.isEmpty()) {
+                        compact(client);
+                    }
+                    super.child(child);
+                }
+            };
             client.listAll("/many", told);
             assertThat(told.names())
-                    .isEqualTo(IntStream.range(0, 150).mapToObj("/many/%03d"::formatted).toList());
+                    .isEqualTo(IntStream.range(0, 150)
+                            .mapToObj("/many/%03d"::formatted)
+                            .toList());
         }
     }
 

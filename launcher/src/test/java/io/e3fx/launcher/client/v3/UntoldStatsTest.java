@@ -52,19 +52,15 @@ class UntoldStatsTest {
         private final Server server;
 
         Member(boolean hasQuorum) throws IOException {
-            server =
-                    NettyServerBuilder.forAddress(
-                                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                            .addService(new RootsMaintenance())
-                            .addService(new Members(hasQuorum))
-                            .build()
-                            .start();
+            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .addService(new RootsMaintenance())
+                    .addService(new Members(hasQuorum))
+                    .build()
+                    .start();
         }
 
         V3Client client() {
-            return new V3Client(
-                    Endpoint.parseList("http://127.0.0.1:" + server.getPort()),
-                    ClientOptions.defaults());
+            return new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults());
         }
 
         @Override
@@ -76,10 +72,9 @@ class UntoldStatsTest {
     private static final class RootsMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
         public void status(StatusRequest request, StreamObserver<StatusResponse> answer) {
-            answer.onError(
-                    Status.PERMISSION_DENIED
-                            .withDescription("etcdserver: permission denied")
-                            .asRuntimeException());
+            answer.onError(Status.PERMISSION_DENIED
+                    .withDescription("etcdserver: permission denied")
+                    .asRuntimeException());
         }
     }
 
@@ -96,20 +91,16 @@ class UntoldStatsTest {
         }
 
         @Override
-        public void memberList(
-                MemberListRequest request, StreamObserver<MemberListResponse> answer) {
+        public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> answer) {
             if (!hasQuorum && request.getUnknownFields().hasField(LINEARIZABLE)) {
-                answer.onError(
-                        Status.UNAVAILABLE
-                                .withDescription("etcdserver: request timed out")
-                                .asRuntimeException());
+                answer.onError(Status.UNAVAILABLE
+                        .withDescription("etcdserver: request timed out")
+                        .asRuntimeException());
                 return;
             }
-            answer.onNext(
-                    MemberListResponse.newBuilder()
-                            .setHeader(
-                                    ResponseHeader.newBuilder().setMemberId(MEMBER).setRaftTerm(2))
-                            .build());
+            answer.onNext(MemberListResponse.newBuilder()
+                    .setHeader(ResponseHeader.newBuilder().setMemberId(MEMBER).setRaftTerm(2))
+                    .build());
             answer.onCompleted();
         }
     }

@@ -64,7 +64,9 @@ class V3ClientIT {
         REAL
     }
 
-    @TempDir private static Path temporary;
+    @TempDir
+    private static Path temporary;
+
     private static LocalCluster ours;
     private static Optional<RealEtcdCluster> real = Optional.empty();
 
@@ -72,11 +74,7 @@ class V3ClientIT {
 
     @BeforeAll
     static void startMembers() throws Exception {
-        ours =
-                LocalCluster.open(
-                        ClusterFixture.prepare(temporary.resolve("ours")),
-                        NodeRuntime.find(),
-                        _ -> {});
+        ours = LocalCluster.open(ClusterFixture.prepare(temporary.resolve("ours")), NodeRuntime.find(), _ -> {});
         ours.start();
         if (RealEtcdCluster.isInstalled()) {
             real = Optional.of(RealEtcdCluster.start(temporary.resolve("real")));
@@ -99,8 +97,7 @@ class V3ClientIT {
     @EnumSource
     void keysAreShownAsATreeWhateverTheyAreCalled(Kind kind) throws Exception {
         V3Client client = connect(kind);
-        for (String key :
-                List.of("/t/a", "/t/a-b", "/t/a/b", "/t/a/c/d", "/t//x", "/t/", "plain", "p/q")) {
+        for (String key : List.of("/t/a", "/t/a-b", "/t/a/b", "/t/a/c/d", "/t//x", "/t/", "plain", "p/q")) {
             put(client, key, "v " + key);
         }
         Children root = list(client, "/");
@@ -117,8 +114,8 @@ class V3ClientIT {
         assertThatThrownBy(() -> list(client, "/t/none"))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        refused ->
-                                assertThat(refused.error().is(ErrorCode.KEY_NOT_FOUND)).isTrue());
+                        refused -> assertThat(refused.error().is(ErrorCode.KEY_NOT_FOUND))
+                                .isTrue());
     }
 
     @ParameterizedTest
@@ -141,17 +138,12 @@ class V3ClientIT {
     @EnumSource
     void whatIsInChildDirectoriesIsNotRead(Kind kind) throws Exception {
         AtomicInteger requests = new AtomicInteger();
-        V3Client client =
-                connect(
-                        kind,
-                        ClientOptions.defaults()
-                                .withListener((_, _, _) -> requests.incrementAndGet()));
+        V3Client client = connect(kind, ClientOptions.defaults().withListener((_, _, _) -> requests.incrementAndGet()));
         for (int directory = 0; directory < 10; directory++) {
             for (int batch = 0; batch < 20; batch++) {
                 TxnRequest.Builder many = TxnRequest.newBuilder();
                 for (int i = 0; i < 100; i++) {
-                    many.addSuccess(
-                            op("/many/" + directory + "/" + (batch * 100 + i), "x".repeat(100)));
+                    many.addSuccess(op("/many/" + directory + "/" + (batch * 100 + i), "x".repeat(100)));
                 }
                 var _ = client.calls().ask(V3Method.TXN, many.build());
             }
@@ -168,12 +160,9 @@ class V3ClientIT {
     @EnumSource
     void anotherSeparatorMakesDirectoriesThatAreReadAndFollowedAlike(Kind kind) throws Exception {
         AtomicInteger requests = new AtomicInteger();
-        V3Client client =
-                connect(
-                        kind,
-                        ClientOptions.defaults()
-                                .withSeparator(':')
-                                .withListener((_, _, _) -> requests.incrementAndGet()));
+        V3Client client = connect(
+                kind,
+                ClientOptions.defaults().withSeparator(':').withListener((_, _, _) -> requests.incrementAndGet()));
         TxnRequest.Builder many = TxnRequest.newBuilder();
         for (int i = 0; i < 120; i++) {
             many.addSuccess(op("s:a:" + i, "1"));
@@ -216,30 +205,21 @@ class V3ClientIT {
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
         refused(client, new Write.Create("/w/a", "2", Ttl.NONE), ErrorCode.KEY_EXISTS);
         long index = made.node().modifiedIndex();
-        Event swapped =
-                client.write(
-                                new Write.Swap(
-                                        "/w/a",
-                                        "2",
-                                        new Ttl.Unchanged(Optional.empty()),
-                                        Condition.prevIndex(index)))
-                        .value();
+        Event swapped = client.write(
+                        new Write.Swap("/w/a", "2", new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
+                .value();
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        refused(
-                client,
-                new Write.Swap("/w/a", "3", Ttl.NONE, Condition.prevIndex(index)),
-                ErrorCode.COMPARE_FAILED);
+        refused(client, new Write.Swap("/w/a", "3", Ttl.NONE, Condition.prevIndex(index)), ErrorCode.COMPARE_FAILED);
         refused(client, new Write.DeleteIf("/w/a", Condition.prevIndex(index)), 101);
         refused(client, new Write.Update("/w/none", "1", Ttl.NONE), ErrorCode.KEY_NOT_FOUND);
         refused(client, new Write.DeleteDirectory("/w"), ErrorCode.DIRECTORY_NOT_EMPTY);
         assertThat(client.changes("/w/a", index))
                 .extracting(event -> event.node().value().orElse(""))
                 .containsExactly(binary, "2");
-        long before =
-                client.write(new Write.Create("/w/b", "1", Ttl.NONE))
-                        .value()
-                        .node()
-                        .modifiedIndex();
+        long before = client.write(new Write.Create("/w/b", "1", Ttl.NONE))
+                .value()
+                .node()
+                .modifiedIndex();
         client.write(new Write.Delete("/w/b"));
         assertThat(client.changes("/w/b", before))
                 .extracting(Event::action)
@@ -256,13 +236,13 @@ class V3ClientIT {
     @EnumSource
     void anEditLeavesAKeyItsLease(Kind kind) throws Exception {
         V3Client client = connect(kind);
-        Event made = client.write(new Write.Set("/lease/a", "1", new Ttl.Seconds(100))).value();
-        client.write(
-                new Write.Swap(
-                        "/lease/a",
-                        "2",
-                        new Ttl.Unchanged(Optional.empty()),
-                        Condition.prevIndex(made.node().modifiedIndex())));
+        Event made = client.write(new Write.Set("/lease/a", "1", new Ttl.Seconds(100)))
+                .value();
+        client.write(new Write.Swap(
+                "/lease/a",
+                "2",
+                new Ttl.Unchanged(Optional.empty()),
+                Condition.prevIndex(made.node().modifiedIndex())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
         client.write(new Write.Set("/lease/a", "3", Ttl.NONE));
@@ -307,15 +287,12 @@ class V3ClientIT {
         }
         assertThat(roles)
                 .containsExactlyInAnyOrder(
-                        MemberStats.Role.LEADER,
-                        MemberStats.Role.FOLLOWER,
-                        MemberStats.Role.FOLLOWER);
+                        MemberStats.Role.LEADER, MemberStats.Role.FOLLOWER, MemberStats.Role.FOLLOWER);
     }
 
     @ParameterizedTest
     @EnumSource
-    void whoMayNotReadAllIsShownWhatThereIsForHim(Kind kind, @TempDir Path folder)
-            throws Exception {
+    void whoMayNotReadAllIsShownWhatThereIsForHim(Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = startOwn(kind, folder)) {
             List<Endpoint> endpoints = endpoints(own);
             V3Client root = new V3Client(endpoints, ClientOptions.defaults());
@@ -325,10 +302,7 @@ class V3ClientIT {
             put(root, "/zzz", "1");
             enableAuth(root);
             V3Client user =
-                    connect(
-                            endpoints,
-                            ClientOptions.defaults()
-                                    .withCredentials(new Credentials("anna", "pass")));
+                    connect(endpoints, ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")));
             assertThat(user.exists("/").value()).isTrue();
             assertThat(list(user, "/").names()).containsExactly("app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
@@ -341,23 +315,17 @@ class V3ClientIT {
             user.write(new Write.Delete("/app/mine/b"));
             user.write(new Write.DeleteDirectory("/app/mine"));
 
-            long revision =
-                    user.write(new Write.Set("/app/mine/c", "3", Ttl.NONE))
-                            .etcdIndex()
-                            .orElseThrow();
-            refused(
-                    user,
-                    new Write.DeleteTree("/app/mine", OptionalLong.of(revision - 1)),
-                    ErrorCode.COMPARE_FAILED);
+            long revision = user.write(new Write.Set("/app/mine/c", "3", Ttl.NONE))
+                    .etcdIndex()
+                    .orElseThrow();
+            refused(user, new Write.DeleteTree("/app/mine", OptionalLong.of(revision - 1)), ErrorCode.COMPARE_FAILED);
             user.write(new Write.DeleteTree("/app/mine", OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
         }
     }
 
     static List<Endpoint> endpoints(AutoCloseable own) {
-        return own instanceof LocalCluster cluster
-                ? cluster.layout().endpoints()
-                : ((RealEtcdCluster) own).endpoints();
+        return own instanceof LocalCluster cluster ? cluster.layout().endpoints() : ((RealEtcdCluster) own).endpoints();
     }
 
     static AutoCloseable startOwn(Kind kind, Path folder) throws Exception {
@@ -366,8 +334,7 @@ class V3ClientIT {
             return RealEtcdCluster.start(folder);
         }
         LocalCluster cluster =
-                LocalCluster.open(
-                        ClusterFixture.prepare(folder.resolve("c")), NodeRuntime.find(), _ -> {});
+                LocalCluster.open(ClusterFixture.prepare(folder.resolve("c")), NodeRuntime.find(), _ -> {});
         cluster.start();
         cluster.awaitReady(ClusterFixture.PATIENCE);
         return cluster;
@@ -380,7 +347,10 @@ class V3ClientIT {
                 AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
         calls.ask(
                 auth("UserAdd", AuthUserAddResponse.parser()),
-                AuthUserAddRequest.newBuilder().setName("anna").setPassword("pass").build());
+                AuthUserAddRequest.newBuilder()
+                        .setName("anna")
+                        .setPassword("pass")
+                        .build());
         for (String role : List.of("root", "mine")) {
             calls.ask(
                     auth("RoleAdd", AuthRoleAddResponse.parser()),
@@ -390,21 +360,24 @@ class V3ClientIT {
                 auth("RoleGrantPermission", AuthRoleGrantPermissionResponse.parser()),
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("mine")
-                        .setPerm(
-                                Permission.newBuilder()
-                                        .setPermType(Permission.Type.READWRITE)
-                                        .setKey(ByteString.copyFromUtf8("/app/mine/"))
-                                        .setRangeEnd(ByteString.copyFromUtf8("/app/mine0")))
+                        .setPerm(Permission.newBuilder()
+                                .setPermType(Permission.Type.READWRITE)
+                                .setKey(ByteString.copyFromUtf8("/app/mine/"))
+                                .setRangeEnd(ByteString.copyFromUtf8("/app/mine0")))
                         .build());
         calls.ask(
                 auth("UserGrantRole", AuthUserGrantRoleResponse.parser()),
-                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         calls.ask(
                 auth("UserGrantRole", AuthUserGrantRoleResponse.parser()),
-                AuthUserGrantRoleRequest.newBuilder().setUser("anna").setRole("mine").build());
-        calls.ask(
-                auth("AuthEnable", AuthEnableResponse.parser()),
-                AuthEnableRequest.getDefaultInstance());
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("anna")
+                        .setRole("mine")
+                        .build());
+        calls.ask(auth("AuthEnable", AuthEnableResponse.parser()), AuthEnableRequest.getDefaultInstance());
     }
 
     @ParameterizedTest
@@ -445,8 +418,7 @@ class V3ClientIT {
                 .noneMatch(body -> body.contains("fragment"));
     }
 
-    private static void fill(V3Client client, String directory, int count, String value)
-            throws Exception {
+    private static void fill(V3Client client, String directory, int count, String value) throws Exception {
         for (int first = 0; first < count; first += 100) {
             TxnRequest.Builder batch = TxnRequest.newBuilder();
             for (int i = first; i < first + 100; i++) {
@@ -457,10 +429,7 @@ class V3ClientIT {
     }
 
     private V3Client recording(Kind kind, List<String> requests) {
-        return connect(
-                kind,
-                ClientOptions.defaults()
-                        .withListener((_, _, body) -> body.ifPresent(requests::add)));
+        return connect(kind, ClientOptions.defaults().withListener((_, _, body) -> body.ifPresent(requests::add)));
     }
 
     private static List<KeyNode> withValues(V3Client client, String directory) throws Exception {
@@ -470,8 +439,7 @@ class V3ClientIT {
         return children.nodes;
     }
 
-    private static <A extends Message> V3Method<A> auth(
-            String method, com.google.protobuf.Parser<A> parser) {
+    private static <A extends Message> V3Method<A> auth(String method, com.google.protobuf.Parser<A> parser) {
         return new V3Method<>(
                 "/etcdserverpb.Auth/" + method,
                 "/v3/auth",
@@ -482,19 +450,17 @@ class V3ClientIT {
 
     private static RequestOp op(String key, String value) {
         return RequestOp.newBuilder()
-                .setRequestPut(
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8(key))
-                                .setValue(ByteString.copyFromUtf8(value)))
+                .setRequestPut(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFromUtf8(value)))
                 .build();
     }
 
     private static void put(V3Client client, String key, String value) throws Exception {
-        var _ =
-                client.calls()
-                        .ask(
-                                V3Method.TXN,
-                                TxnRequest.newBuilder().addSuccess(op(key, value)).build());
+        var _ = client.calls()
+                .ask(
+                        V3Method.TXN,
+                        TxnRequest.newBuilder().addSuccess(op(key, value)).build());
     }
 
     private static void refused(V3Client client, Write write, int code) {
@@ -527,7 +493,9 @@ class V3ClientIT {
         if (kind == Kind.OURS) {
             return ours.layout().endpoints();
         }
-        assumeThat(real).as("etcd is not installed; Debian has it in etcd-server").isPresent();
+        assumeThat(real)
+                .as("etcd is not installed; Debian has it in etcd-server")
+                .isPresent();
         return real.orElseThrow().endpoints();
     }
 

@@ -31,8 +31,8 @@ class V3LeaseAccessIT {
 
     @ParameterizedTest
     @EnumSource
-    void aLeaseIsListedWithItsKeysRenewedAndRevokedWithThem(
-            V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
+    void aLeaseIsListedWithItsKeysRenewedAndRevokedWithThem(V3ClientIT.Kind kind, @TempDir Path folder)
+            throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults())) {
             LeaseAccess leases = client.leases();
@@ -67,8 +67,8 @@ class V3LeaseAccessIT {
 
     @ParameterizedTest
     @EnumSource
-    void whereNothingMayBeChangedNothingIsGrantedRenewedOrRevoked(
-            V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
+    void whereNothingMayBeChangedNothingIsGrantedRenewedOrRevoked(V3ClientIT.Kind kind, @TempDir Path folder)
+            throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client client = client(own, ClientOptions.defaults());
                 V3Client reader = client(own, ClientOptions.defaults().withWriting(() -> false))) {
@@ -84,8 +84,7 @@ class V3LeaseAccessIT {
 
     @ParameterizedTest
     @EnumSource
-    void theKeysOfALeaseAreToldToWhoMayReadThem(V3ClientIT.Kind kind, @TempDir Path folder)
-            throws Exception {
+    void theKeysOfALeaseAreToldToWhoMayReadThem(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
             root.write(new Write.Set("/app/mine/a", "1", new Ttl.Seconds(100)));

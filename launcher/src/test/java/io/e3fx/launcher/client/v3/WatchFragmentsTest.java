@@ -18,27 +18,23 @@ class WatchFragmentsTest {
 
     private static final int MAX_FIELD_BYTES = 1 << 20;
 
-    private final WatchResponse response =
-            WatchResponse.newBuilder()
-                    .setWatchId(-1)
-                    .addAllEvents(
-                            IntStream.range(0, 2500).mapToObj(WatchFragmentsTest::event).toList())
-                    .build();
+    private final WatchResponse response = WatchResponse.newBuilder()
+            .setWatchId(-1)
+            .addAllEvents(
+                    IntStream.range(0, 2500).mapToObj(WatchFragmentsTest::event).toList())
+            .build();
 
     @Test
     void fragmentsAddUpToTheResponseAndLeaveTheNextMessageUnread() throws IOException {
         InputStream body =
                 response.toByteString().concat(ByteString.copyFromUtf8("next")).newInput();
-        WatchFragments fragments =
-                new WatchFragments(body, response.getSerializedSize(), MAX_FIELD_BYTES);
+        WatchFragments fragments = new WatchFragments(body, response.getSerializedSize(), MAX_FIELD_BYTES);
         List<WatchResponse> parts = new ArrayList<>();
         while (fragments.hasNext()) {
             parts.add(WatchResponse.parseFrom(fragments.next()));
         }
         assertThat(parts).extracting(WatchResponse::getFragment).containsExactly(true, true, false);
-        assertThat(parts)
-                .flatExtracting(WatchResponse::getEventsList)
-                .isEqualTo(response.getEventsList());
+        assertThat(parts).flatExtracting(WatchResponse::getEventsList).isEqualTo(response.getEventsList());
         assertThat(body).hasContent("next");
     }
 
@@ -46,12 +42,7 @@ class WatchFragmentsTest {
     void aTruncatedResponseOrAnOversizedFieldFails() {
         int length = response.getSerializedSize();
         ByteString bytes = response.toByteString();
-        assertThatThrownBy(
-                        new WatchFragments(
-                                        bytes.substring(0, 5000).newInput(),
-                                        length,
-                                        MAX_FIELD_BYTES)
-                                ::next)
+        assertThatThrownBy(new WatchFragments(bytes.substring(0, 5000).newInput(), length, MAX_FIELD_BYTES)::next)
                 .hasMessageContaining("truncated");
         assertThatThrownBy(new WatchFragments(bytes.newInput(), length, 100)::next)
                 .hasMessageContaining("malformed");
@@ -59,10 +50,7 @@ class WatchFragmentsTest {
 
     private static Event event(int revision) {
         return Event.newBuilder()
-                .setKv(
-                        KeyValue.newBuilder()
-                                .setModRevision(revision)
-                                .setValue(ByteString.copyFrom(new byte[1000])))
+                .setKv(KeyValue.newBuilder().setModRevision(revision).setValue(ByteString.copyFrom(new byte[1000])))
                 .build();
     }
 }

@@ -57,8 +57,7 @@ public final class AdminEndpoint implements Api {
 
     @Override
     public boolean serves(String path) {
-        return path.startsWith(PREFIX)
-                && (path.length() == PREFIX.length() || path.charAt(PREFIX.length()) == '/');
+        return path.startsWith(PREFIX) && (path.length() == PREFIX.length() || path.charAt(PREFIX.length()) == '/');
     }
 
     @Override
@@ -92,8 +91,7 @@ public final class AdminEndpoint implements Api {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
             json.writeStartObject();
-            EtcdApi.unprotected(state())
-                    .ifPresent(api -> json.writeStringProperty("unprotectedKeyspace", api.text()));
+            EtcdApi.unprotected(state()).ifPresent(api -> json.writeStringProperty("unprotectedKeyspace", api.text()));
             json.writeEndObject();
         }
         exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
@@ -143,9 +141,7 @@ public final class AdminEndpoint implements Api {
         LOG.info("asked to take a snapshot");
         boolean isOfAll = exchange.target().query().equals("quorum=true");
         CompletableFuture<?> before =
-                isOfAll
-                        ? member.consensus().readBarrier()
-                        : CompletableFuture.completedFuture(null);
+                isOfAll ? member.consensus().readBarrier() : CompletableFuture.completedFuture(null);
         exchange.whenDone(
                 before.thenCompose(_ -> member.administration().takeSnapshot()),
                 snapshot -> exchange.answer(200, ContentType.JSON, snapshot(snapshot)),
@@ -164,22 +160,17 @@ public final class AdminEndpoint implements Api {
     }
 
     private static void answerFailure(ServerExchange exchange, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                        ? wrapped.getCause()
-                        : failure;
-        int status =
-                switch (cause) {
-                    case NotPossibleException _,
-                            NotCommittedException _,
-                            CommitUnknownException _ ->
-                            409;
-                    case TimeoutException _ -> 504;
-                    default -> {
-                        LOG.warn("administration failed", cause);
-                        yield 500;
-                    }
-                };
+        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
+                ? wrapped.getCause()
+                : failure;
+        int status = switch (cause) {
+            case NotPossibleException _, NotCommittedException _, CommitUnknownException _ -> 409;
+            case TimeoutException _ -> 504;
+            default -> {
+                LOG.warn("administration failed", cause);
+                yield 500;
+            }
+        };
         exchange.answerMessage(status, String.valueOf(cause.getMessage()));
     }
 
@@ -217,7 +208,8 @@ public final class AdminEndpoint implements Api {
     }
 
     private static void writeLeader(JsonGenerator json, Leadership leadership) {
-        json.writeStringProperty("leader", leadership.leader().map(MemberId::text).orElse(""));
+        json.writeStringProperty(
+                "leader", leadership.leader().map(MemberId::text).orElse(""));
         json.writeNumberProperty("raftTerm", leadership.raftTerm());
     }
 

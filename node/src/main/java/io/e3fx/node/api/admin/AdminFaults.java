@@ -91,8 +91,7 @@ final class AdminFaults {
         try {
             RequestParameters form = form(exchange);
             Fault fault = new Fault(peer(form), directions(form), effect(form));
-            Duration lasting =
-                    Duration.ofMillis(number(form, "lastingMillis", 1, Faults.LONGEST.toMillis()));
+            Duration lasting = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.LONGEST.toMillis()));
             if (faults.traffic().begin(fault, lasting)) {
                 LOG.info("injected for {}: {}", lasting, fault);
                 show(exchange, faults);
@@ -138,15 +137,12 @@ final class AdminFaults {
             case "drop" -> new Effect.Drop();
             case "refuse" -> new Effect.Refuse();
             case "delay" ->
-                    new Effect.Delay(
-                            Duration.ofMillis(
-                                    number(form, "delayMillis", 1, LONGEST_DELAY.toMillis())));
+                new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, LONGEST_DELAY.toMillis())));
             default -> throw new BadOrderException("effect is drop, delay or refuse");
         };
     }
 
-    private static long number(RequestParameters form, String name, long least, long most)
-            throws BadOrderException {
+    private static long number(RequestParameters form, String name, long least, long most) throws BadOrderException {
         String text = form.firstText(name).orElse("");
         try {
             long number = Long.parseLong(text);

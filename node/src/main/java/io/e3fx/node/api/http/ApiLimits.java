@@ -14,13 +14,11 @@ import java.time.Duration;
  */
 public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc) {
     /** The limits of a member. */
-    public static final ApiLimits DEFAULT =
-            new ApiLimits(
-                    Math.max(32L << 20, Runtime.getRuntime().maxMemory() / 8),
-                    new Head(4096, 64 << 10),
-                    Duration.ofMinutes(5),
-                    new RpcLimits(
-                            2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000));
+    public static final ApiLimits DEFAULT = new ApiLimits(
+            Math.max(32L << 20, Runtime.getRuntime().maxMemory() / 8),
+            new Head(4096, 64 << 10),
+            Duration.ofMinutes(5),
+            new RpcLimits(2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000));
 
     /** The room for the frame of a request, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
@@ -33,12 +31,9 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
     /** These limits with v3 requests of another length. */
     public ApiLimits withRequests(int requestBytes) {
         int bytes = requestBytes + ENVELOPE_BYTES;
-        RequestBody.Bounds json = new RequestBody.Bounds(bytes / 2 * 3, rpc.json().drainedBytes());
-        return new ApiLimits(
-                bodyBytes,
-                head,
-                idle,
-                new RpcLimits(bytes, json, rpc.streams(), rpc.framesPerSecond()));
+        RequestBody.Bounds json =
+                new RequestBody.Bounds(bytes / 2 * 3, rpc.json().drainedBytes());
+        return new ApiLimits(bodyBytes, head, idle, new RpcLimits(bytes, json, rpc.streams(), rpc.framesPerSecond()));
     }
 
     /**

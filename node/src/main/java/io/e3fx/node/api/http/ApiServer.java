@@ -36,32 +36,27 @@ public final class ApiServer implements AutoCloseable {
      * @param apis what is served, in the order in which they are asked for a path
      * @param methods what is served over gRPC and its gateway
      */
-    public ApiServer(
-            ApiSettings settings, ApiLimits limits, Metrics metrics, List<Api> apis, Rpcs methods) {
+    public ApiServer(ApiSettings settings, ApiLimits limits, Metrics metrics, List<Api> apis, Rpcs methods) {
         int listeners = settings.listeners().size();
-        QueuedThreadPool pool =
-                new QueuedThreadPool(THREADS_PER_LISTENER * listeners + OTHER_THREADS);
+        QueuedThreadPool pool = new QueuedThreadPool(THREADS_PER_LISTENER * listeners + OTHER_THREADS);
         pool.setName("http");
         server = new Server(pool);
-        Resources resources =
-                new Resources(
-                        pool,
-                        new SerialExecutor(pool),
-                        new SerialExecutor(pool),
-                        new BodyMemory(limits.bodyBytes()),
-                        new BodyMemory(limits.responseBytes()));
+        Resources resources = new Resources(
+                pool,
+                new SerialExecutor(pool),
+                new SerialExecutor(pool),
+                new BodyMemory(limits.bodyBytes()),
+                new BodyMemory(limits.responseBytes()));
         List<Api> all = new ArrayList<>(apis);
         Rpcs counted = methods.counted(metrics.calls());
         all.add(new Gateway(counted, limits.rpc()));
-        server.setHandler(
-                new Handler.Sequence(
-                        new GrpcHandler(counted, limits.rpc(), resources),
-                        new RequestRouter(settings, limits, metrics.http(), resources, all)));
+        server.setHandler(new Handler.Sequence(
+                new GrpcHandler(counted, limits.rpc(), resources),
+                new RequestRouter(settings, limits, metrics.http(), resources, all)));
         server.setErrorHandler(new JettyErrors());
         HttpConfiguration configuration = configuration(limits);
         // There for gRPC alone.
-        Optional<RpcLimits> http2 =
-                methods.isEmpty() ? Optional.empty() : Optional.of(limits.rpc());
+        Optional<RpcLimits> http2 = methods.isEmpty() ? Optional.empty() : Optional.of(limits.rpc());
         for (ApiSettings.Listener listener : settings.listeners()) {
             ClientConnector connector = new ClientConnector(server, listener, configuration, http2);
             connector.setIdleTimeout(limits.idle().toMillis());
@@ -80,8 +75,7 @@ public final class ApiServer implements AutoCloseable {
         configuration.setUriCompliance(UriCompliance.UNSAFE);
         // The target of CONNECT is no Host; Front answers it.
         configuration.setHttpCompliance(
-                HttpCompliance.RFC9110.with(
-                        "ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
+                HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
         // Otherwise Jetty spells the values of well-known headers (case members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;

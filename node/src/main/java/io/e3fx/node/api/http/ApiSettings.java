@@ -14,8 +14,7 @@ import java.util.Set;
  * @param advertisedClientUrls the URLs that members tell clients; their hosts are known names on loopback
  * @param access the allowed origins and host names
  */
-public record ApiSettings(
-        List<Listener> listeners, List<MemberUrl> advertisedClientUrls, Access access) {
+public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedClientUrls, Access access) {
 
     /** Keeps copies of the lists. */
     public ApiSettings {

@@ -44,8 +44,7 @@ public sealed interface BasicCredentials {
             return new None();
         }
         String encoded = header.substring(Math.min(SCHEME.length(), header.length()));
-        if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-                || encoded.length() % 4 != 0) {
+        if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) || encoded.length() % 4 != 0) {
             return new Malformed();
         }
         return decoded(encoded).flatMap(BasicCredentials::split).orElseGet(Malformed::new);
@@ -66,9 +65,7 @@ public sealed interface BasicCredentials {
         }
         return colon == both.length
                 ? Optional.empty()
-                : Optional.of(
-                        new Basic(
-                                GoText.decoded(Arrays.copyOf(both, colon)),
-                                Arrays.copyOfRange(both, colon + 1, both.length)));
+                : Optional.of(new Basic(
+                        GoText.decoded(Arrays.copyOf(both, colon)), Arrays.copyOfRange(both, colon + 1, both.length)));
     }
 }

@@ -39,14 +39,13 @@ public final class Bcrypt {
      * @param mostWaiting how many passwords may wait for one of them
      */
     public Bcrypt(int mostThreads, int mostWaiting) {
-        threads =
-                new ThreadPoolExecutor(
-                        mostThreads,
-                        mostThreads,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(mostWaiting),
-                        Thread.ofPlatform().name("password-", 0).daemon().factory());
+        threads = new ThreadPoolExecutor(
+                mostThreads,
+                mostThreads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(mostWaiting),
+                Thread.ofPlatform().name("password-", 0).daemon().factory());
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -56,8 +55,7 @@ public final class Bcrypt {
      * @param form turns the hash into the caller's type
      */
     public <T> CompletableFuture<T> hash(byte[] password, Function<String, T> form) {
-        return later(() ->
-                form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, COST, random))));
+        return later(() -> form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, COST, random))));
     }
 
     /** Whether that hash was made of that password. */

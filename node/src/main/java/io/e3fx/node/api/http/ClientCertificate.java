@@ -14,8 +14,7 @@ final class ClientCertificate {
     /** The user that it names, where that counts ({@code --client-cert-auth}). etcd looks at the authorities' names, too. */
     static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();
-        if (!(client.getConnector() instanceof ClientConnector connector)
-                || !connector.namesUsers()) {
+        if (!(client.getConnector() instanceof ClientConnector connector) || !connector.namesUsers()) {
             return Optional.empty();
         }
         SslSessionData session = client.getConnection().getEndPoint().getSslSessionData();

@@ -30,8 +30,7 @@ final class ClientConnection extends HttpConnection {
 
     private final Object reading = new Object();
 
-    private ClientConnection(
-            HttpConfiguration configuration, Connector connector, EndPoint endPoint) {
+    private ClientConnection(HttpConfiguration configuration, Connector connector, EndPoint endPoint) {
         super(configuration, connector, endPoint);
     }
 
@@ -50,8 +49,7 @@ final class ClientConnection extends HttpConnection {
 
     /** The generator that writes the response; empty over HTTP/2. */
     static Optional<ChunkGenerator> chunks(Request request) {
-        return request.getConnectionMetaData().getConnection()
-                        instanceof ClientConnection connection
+        return request.getConnectionMetaData().getConnection() instanceof ClientConnection connection
                 ? Optional.of((ChunkGenerator) connection.getGenerator())
                 : Optional.empty();
     }

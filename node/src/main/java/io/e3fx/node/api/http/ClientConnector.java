@@ -36,10 +36,7 @@ final class ClientConnector extends ServerConnector {
      * @param http2 the limits of HTTP/2; empty for HTTP/1.1 alone
      */
     ClientConnector(
-            Server server,
-            ApiSettings.Listener listener,
-            HttpConfiguration configuration,
-            Optional<RpcLimits> http2) {
+            Server server, ApiSettings.Listener listener, HttpConfiguration configuration, Optional<RpcLimits> http2) {
         super(server, 1, 1, protocols(listener, configuration, http2));
         this.address = listener.address();
         this.tls = listener.tls();
@@ -49,19 +46,15 @@ final class ClientConnector extends ServerConnector {
     }
 
     private static ConnectionFactory[] protocols(
-            ApiSettings.Listener listener,
-            HttpConfiguration configuration,
-            Optional<RpcLimits> http2) {
+            ApiSettings.Listener listener, HttpConfiguration configuration, Optional<RpcLimits> http2) {
         List<ConnectionFactory> protocols = new ArrayList<>();
         protocols.add(new ClientConnection.Factory(configuration));
         if (listener.tls().isEmpty()) {
             http2.map(limits -> Http2.inPlainText(configuration, limits)).ifPresent(protocols::add);
         } else {
-            http2.ifPresent(
-                    limits -> protocols.addAll(0, Http2.chosenByTls(configuration, limits)));
-            var tls =
-                    new TlsConnection.Factory(
-                            listener.tls().get(), protocols.getFirst().getProtocol());
+            http2.ifPresent(limits -> protocols.addAll(0, Http2.chosenByTls(configuration, limits)));
+            var tls = new TlsConnection.Factory(
+                    listener.tls().get(), protocols.getFirst().getProtocol());
             protocols.addAll(0, List.of(new PlainHttpRefusal(tls), tls));
         }
         return protocols.toArray(ConnectionFactory[]::new);
@@ -114,8 +107,7 @@ final class ClientConnector extends ServerConnector {
     }
 
     @Override
-    protected SocketChannelEndPoint newEndPoint(
-            SocketChannel channel, ManagedSelector selector, SelectionKey key) {
+    protected SocketChannelEndPoint newEndPoint(SocketChannel channel, ManagedSelector selector, SelectionKey key) {
         var endPoint = new ClientEndPoint(channel, selector, key, getScheduler(), getExecutor());
         endPoint.setIdleTimeout(getIdleTimeout());
         return endPoint;

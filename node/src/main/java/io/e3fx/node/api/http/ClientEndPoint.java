@@ -14,11 +14,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNo
     private final DisconnectWatch disconnectWatch;
 
     ClientEndPoint(
-            SocketChannel channel,
-            ManagedSelector selector,
-            SelectionKey key,
-            Scheduler scheduler,
-            Executor executor) {
+            SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
         super(channel, selector, key, scheduler);
         disconnectWatch = new DisconnectWatch(this, buffer -> super.fill(buffer), executor);
     }

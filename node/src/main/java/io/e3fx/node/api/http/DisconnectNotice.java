@@ -15,8 +15,7 @@ interface DisconnectNotice {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return Optional.empty();
         }
-        return request.getConnectionMetaData().getConnection().getEndPoint()
-                        instanceof DisconnectNotice notice
+        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotice notice
                 ? Optional.of(notice)
                 : Optional.empty();
     }

@@ -46,9 +46,7 @@ public final class EtcdJson {
         @Override
         public @Nullable SerializableString getEscapeSequence(int letter) {
             boolean custom =
-                    letter < codes.length
-                            ? codes[letter] == ESCAPE_CUSTOM
-                            : letter == '\u2028' || letter == '\u2029';
+                    letter < codes.length ? codes[letter] == ESCAPE_CUSTOM : letter == '\u2028' || letter == '\u2029';
             return custom ? new SerializedString("\\u%04x".formatted(letter)) : null;
         }
     }

@@ -14,10 +14,8 @@ final class Gateway implements Api {
     /** The same API, by the name that it had before 3.4. */
     private static final String OLD_PREFIX = "/v3beta/";
 
-    private static final CallStatus UNKNOWN_PATH =
-            new CallStatus(StatusCode.NOT_FOUND, "Not Found");
-    private static final CallStatus NOT_POST =
-            new CallStatus(StatusCode.UNIMPLEMENTED, "Method Not Allowed");
+    private static final CallStatus UNKNOWN_PATH = new CallStatus(StatusCode.NOT_FOUND, "Not Found");
+    private static final CallStatus NOT_POST = new CallStatus(StatusCode.UNIMPLEMENTED, "Method Not Allowed");
 
     private final Rpcs methods;
     private final RpcLimits limits;
@@ -50,8 +48,7 @@ final class Gateway implements Api {
             exchange.answerEmpty(301);
             return;
         }
-        Optional<Rpc<?, ?>> method =
-                methods.byGatewayPath(path.substring(path.indexOf('/', 1) + 1));
+        Optional<Rpc<?, ?>> method = methods.byGatewayPath(path.substring(path.indexOf('/', 1) + 1));
         if (method.isEmpty()) {
             exchange.afterBody(() -> refuse(exchange, UNKNOWN_PATH));
         } else if (!exchange.method().equals("POST")) {
@@ -61,8 +58,7 @@ final class Gateway implements Api {
         }
     }
 
-    private <Q extends Message, R extends Message> void call(
-            ServerExchange exchange, Rpc<Q, R> method) {
+    private <Q extends Message, R extends Message> void call(ServerExchange exchange, Rpc<Q, R> method) {
         if (method.kind() != Rpc.Kind.UNARY) {
             exchange.callback().leaveOut();
         }
@@ -71,19 +67,18 @@ final class Gateway implements Api {
         exchange.readBody(
                 limits.json(),
                 new RequestBody.Answers(
-                        body ->
-                                new ServerCall<>(
-                                                exchange.request(),
-                                                exchange.callback(),
-                                                new JsonWire<>(exchange, method, body),
-                                                method.opener(),
-                                                exchange.resources())
-                                        .start(timeout),
-                        () ->
-                                refuse(
-                                        exchange,
-                                        RpcLimits.tooLong(
-                                                limits.json().bytes() + 1L, limits.json().bytes())),
+                        body -> new ServerCall<>(
+                                        exchange.request(),
+                                        exchange.callback(),
+                                        new JsonWire<>(exchange, method, body),
+                                        method.opener(),
+                                        exchange.resources())
+                                .start(timeout),
+                        () -> refuse(
+                                exchange,
+                                RpcLimits.tooLong(
+                                        limits.json().bytes() + 1L,
+                                        limits.json().bytes())),
                         () -> refuse(exchange, RpcLimits.NO_ROOM)));
     }
 

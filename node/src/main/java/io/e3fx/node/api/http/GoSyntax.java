@@ -221,16 +221,13 @@ public final class GoSyntax {
     }
 
     private WrongException wrong(String where) {
-        return peek() == END
-                ? new WrongException("unexpected end of JSON input")
-                : wrongInside(where);
+        return peek() == END ? new WrongException("unexpected end of JSON input") : wrongInside(where);
     }
 
     /** The problem in a place where no blank can stand: Go takes the end there for a blank. */
     private WrongException wrongInside(String where) {
         int found = peek() == END ? ' ' : peek();
-        return new WrongException(
-                "invalid character " + GoText.quotedCharacter(found) + " " + where);
+        return new WrongException("invalid character " + GoText.quotedCharacter(found) + " " + where);
     }
 
     /** The text is no JSON. */

@@ -14,13 +14,12 @@ import java.time.temporal.ChronoField;
 public final class GoText {
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss").withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter TIME =
-            new DateTimeFormatterBuilder()
-                    .append(SECONDS)
-                    .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-                    .appendLiteral('Z')
-                    .toFormatter()
-                    .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .append(SECONDS)
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+            .appendLiteral('Z')
+            .toFormatter()
+            .withZone(ZoneOffset.UTC);
 
     private GoText() {}
 

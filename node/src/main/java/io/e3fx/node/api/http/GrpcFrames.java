@@ -71,8 +71,7 @@ final class GrpcFrames {
             if (!current.hasRemaining() && current.isLast()) {
                 return head.position() == 0
                         ? new CallWire.Heard.End<>()
-                        : new CallWire.Heard.Refused<>(
-                                new CallStatus(StatusCode.INTERNAL, "unexpected EOF"));
+                        : new CallWire.Heard.Refused<>(new CallStatus(StatusCode.INTERNAL, "unexpected EOF"));
             }
         }
     }
@@ -122,10 +121,8 @@ final class GrpcFrames {
         return switch (compression) {
             case GZIP -> unpacked(whole);
             case NONE ->
-                    new CallWire.Heard.Refused<>(
-                            new CallStatus(
-                                    StatusCode.INTERNAL,
-                                    "grpc: compressed flag set with identity or empty encoding"));
+                new CallWire.Heard.Refused<>(new CallStatus(
+                        StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
         };
     }
 
@@ -136,10 +133,8 @@ final class GrpcFrames {
                     ? new CallWire.Heard.Refused<>(RpcLimits.tooLong(bytes.length, limit))
                     : new CallWire.Heard.Message<>(bytes);
         } catch (IOException e) {
-            return new CallWire.Heard.Refused<>(
-                    new CallStatus(
-                            StatusCode.INTERNAL,
-                            "grpc: failed to decompress the received message: " + e.getMessage()));
+            return new CallWire.Heard.Refused<>(new CallStatus(
+                    StatusCode.INTERNAL, "grpc: failed to decompress the received message: " + e.getMessage()));
         }
     }
 

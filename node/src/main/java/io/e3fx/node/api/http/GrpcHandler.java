@@ -18,10 +18,8 @@ import org.eclipse.jetty.util.Callback;
 /** Serves the methods over gRPC, and leaves other requests alone. Thread-safe; nothing here blocks. */
 final class GrpcHandler extends Handler.Abstract.NonBlocking {
     private static final String TYPE = "application/grpc";
-    private static final HttpField TYPE_FIELD =
-            new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, TYPE);
-    private static final HttpField ENCODINGS =
-            new PreEncodedHttpField("grpc-accept-encoding", "identity,gzip");
+    private static final HttpField TYPE_FIELD = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, TYPE);
+    private static final HttpField ENCODINGS = new PreEncodedHttpField("grpc-accept-encoding", "identity,gzip");
 
     private final Rpcs methods;
     private final RpcLimits limits;
@@ -40,8 +38,7 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
 
     /** Whether this is a request over gRPC. Without methods no gRPC is served. */
     private boolean serves(Request request) {
-        if (methods.isEmpty()
-                || request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
+        if (methods.isEmpty() || request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
             return false;
         }
         String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
@@ -79,12 +76,9 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
             case "gzip" -> compression = GrpcFrames.Compression.GZIP;
             default -> {
                 response.getHeaders().add(ENCODINGS);
-                CallStatus status =
-                        new CallStatus(
-                                StatusCode.UNIMPLEMENTED,
-                                "grpc: Decompressor is not installed for grpc-encoding \""
-                                        + encoding
-                                        + "\"");
+                CallStatus status = new CallStatus(
+                        StatusCode.UNIMPLEMENTED,
+                        "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + "\"");
                 GrpcWire.refuse(response, status, callback);
                 return;
             }
@@ -92,13 +86,11 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
         String wait = request.getHeaders().get("grpc-timeout");
         Optional<Duration> timeout = Optional.ofNullable(wait).flatMap(GrpcText::timeout);
         if (wait != null && timeout.isEmpty()) {
-            CallStatus status =
-                    new CallStatus(StatusCode.INTERNAL, "malformed grpc-timeout: " + wait);
+            CallStatus status = new CallStatus(StatusCode.INTERNAL, "malformed grpc-timeout: " + wait);
             GrpcWire.refuse(response, status, callback);
             return;
         }
-        GrpcFrames frames =
-                new GrpcFrames(request, compression, limits.requestBytes(), resources.bodies());
+        GrpcFrames frames = new GrpcFrames(request, compression, limits.requestBytes(), resources.bodies());
         var wire = new GrpcWire<Q, R>(request, response, frames, method.emptyRequest());
         new ServerCall<>(request, callback, wire, method.opener(), resources).start(timeout);
     }

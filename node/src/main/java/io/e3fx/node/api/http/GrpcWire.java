@@ -59,9 +59,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
             return new Heard.Message<>((Q) emptyRequest.getParserForType().parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
             return new Heard.Refused<>(
-                    new CallStatus(
-                            StatusCode.INTERNAL,
-                            "grpc: error unmarshalling request: " + e.getMessage()));
+                    new CallStatus(StatusCode.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage()));
         }
     }
 

@@ -29,8 +29,7 @@ final class GrpcWriter {
             int length = message.getSerializedSize();
             frames.put((byte) 0).putInt(length);
             try {
-                message.writeTo(
-                        CodedOutputStream.newInstance(frames.array(), frames.position(), length));
+                message.writeTo(CodedOutputStream.newInstance(frames.array(), frames.position(), length));
             } catch (IOException e) {
                 throw new UncheckedIOException("a message is longer than it says", e);
             }
@@ -54,31 +53,26 @@ final class GrpcWriter {
         if (LazyMessage.knownSize(message) <= LazyBytes.MAX_STEP_BYTES) {
             return new LazyBytes.Literal(message.toByteString());
         }
-        return LazyBytes.concat(
-                message.getAllFields().entrySet().stream()
-                        .map(field -> field(message, field.getKey(), field.getValue())));
+        return LazyBytes.concat(message.getAllFields().entrySet().stream()
+                .map(field -> field(message, field.getKey(), field.getValue())));
     }
 
     private static LazyBytes field(Message parent, FieldDescriptor field, Object value) {
         return switch (value) {
-            case List<?> values when isMessageOrBytes(field) ->
-                    LazyBytes.concat(values.stream().map(each -> field(parent, field, each)));
-            case Message part ->
-                    LazyBytes.concat(prefix(field, part.getSerializedSize()), message(part));
-            case ByteString bytes ->
-                    LazyBytes.concat(prefix(field, bytes.size()), new LazyBytes.Literal(bytes));
+            case List<?> values
+            when isMessageOrBytes(field) -> LazyBytes.concat(values.stream().map(each -> field(parent, field, each)));
+            case Message part -> LazyBytes.concat(prefix(field, part.getSerializedSize()), message(part));
+            case ByteString bytes -> LazyBytes.concat(prefix(field, bytes.size()), new LazyBytes.Literal(bytes));
             default ->
-                    new LazyBytes.Literal(
-                            parent.newBuilderForType()
-                                    .setField(field, value)
-                                    .build()
-                                    .toByteString());
+                new LazyBytes.Literal(parent.newBuilderForType()
+                        .setField(field, value)
+                        .build()
+                        .toByteString());
         };
     }
 
     private static boolean isMessageOrBytes(FieldDescriptor field) {
-        return field.getType() == FieldDescriptor.Type.MESSAGE
-                || field.getType() == FieldDescriptor.Type.BYTES;
+        return field.getType() == FieldDescriptor.Type.MESSAGE || field.getType() == FieldDescriptor.Type.BYTES;
     }
 
     private static LazyBytes prefix(FieldDescriptor field, int length) {

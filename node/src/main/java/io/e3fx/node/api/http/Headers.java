@@ -7,13 +7,10 @@ import org.eclipse.jetty.http.PreEncodedHttpField;
 final class Headers {
     static final HttpField NO_SNIFF = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
     static final HttpField ALLOW_HEADERS =
-            new PreEncodedHttpField(
-                    "Access-Control-Allow-Headers", "accept, content-type, authorization");
+            new PreEncodedHttpField("Access-Control-Allow-Headers", "accept, content-type, authorization");
     static final HttpField ALLOW_METHODS =
-            new PreEncodedHttpField(
-                    "Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
-    static final HttpField ALLOW_ANY_ORIGIN =
-            new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
+            new PreEncodedHttpField("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
+    static final HttpField ALLOW_ANY_ORIGIN = new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
     static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
 
     private Headers() {}

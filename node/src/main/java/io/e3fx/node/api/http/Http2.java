@@ -53,18 +53,14 @@ final class Http2 {
 
         @Override
         public @Nullable Connection upgradeConnection(
-                Connector connector,
-                EndPoint endPoint,
-                MetaData.Request request,
-                HttpFields.Mutable answer) {
+                Connector connector, EndPoint endPoint, MetaData.Request request, HttpFields.Mutable answer) {
             return HttpMethod.PRI.is(request.getMethod())
                     ? super.upgradeConnection(connector, endPoint, request, answer)
                     : null;
         }
     }
 
-    private static ConnectionFactory configured(
-            AbstractHTTP2ServerConnectionFactory factory, RpcLimits limits) {
+    private static ConnectionFactory configured(AbstractHTTP2ServerConnectionFactory factory, RpcLimits limits) {
         factory.setStreamIdleTimeout(NEVER);
         factory.setMaxConcurrentStreams(limits.streams());
         factory.setRateControlFactory(new Rates(limits.framesPerSecond()));

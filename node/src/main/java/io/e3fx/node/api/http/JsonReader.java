@@ -33,8 +33,7 @@ final class JsonReader {
     /** The greatest depth, as that of protobuf's own form. */
     private static final int DEPTH = 100;
 
-    private static final Pattern NUMBER =
-            Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
     private static final int NUMBER_LENGTH = 1000;
 
     private final byte[] text;
@@ -76,8 +75,7 @@ final class JsonReader {
         Set<FieldDescriptor> seen = new HashSet<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             int name = position();
-            Optional<FieldDescriptor> known =
-                    field(message.getDescriptorForType(), parser.currentName());
+            Optional<FieldDescriptor> known = field(message.getDescriptorForType(), parser.currentName());
             JsonToken value = parser.nextToken();
             if (known.isEmpty()) {
                 parser.skipChildren();
@@ -97,9 +95,7 @@ final class JsonReader {
             OneofDescriptor choice = field.getContainingOneof();
             if (choice != null && message.hasOneof(choice)) {
                 throw wrong(
-                        name,
-                        "error parsing %s, oneof %s is already set"
-                                .formatted(token(name), choice.getFullName()));
+                        name, "error parsing %s, oneof %s is already set".formatted(token(name), choice.getFullName()));
             }
             value(message, field, level).ifPresent(read -> message.setField(field, read));
         }
@@ -107,12 +103,12 @@ final class JsonReader {
 
     private static Optional<FieldDescriptor> field(Descriptor type, String name) {
         return type.getFields().stream()
-                .filter(field -> field.getJsonName().equals(name) || field.getName().equals(name))
+                .filter(field ->
+                        field.getJsonName().equals(name) || field.getName().equals(name))
                 .findFirst();
     }
 
-    private void list(Message.Builder message, FieldDescriptor field, int level)
-            throws MismatchException {
+    private void list(Message.Builder message, FieldDescriptor field, int level) throws MismatchException {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             throw unexpected();
         }
@@ -122,47 +118,32 @@ final class JsonReader {
     }
 
     /** Empty for a name that the field's enum does not have: it counts as not given. */
-    private Optional<Object> value(Message.Builder message, FieldDescriptor field, int level)
-            throws MismatchException {
+    private Optional<Object> value(Message.Builder message, FieldDescriptor field, int level) throws MismatchException {
         if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             Message.Builder part = message.newBuilderForField(field);
             message(part, level + 1);
             return Optional.of(part.build());
         }
         JsonToken token = parser.currentToken();
-        if (token == JsonToken.VALUE_STRING
-                && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
+        if (token == JsonToken.VALUE_STRING && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
             return Optional.ofNullable(field.getEnumType().findValueByName(parser.getString()));
         }
-        Optional<Object> read =
-                switch (field.getJavaType()) {
-                    case BOOLEAN ->
-                            token.isBoolean()
-                                    ? Optional.of(parser.getBooleanValue())
-                                    : Optional.empty();
-                    case STRING ->
-                            token == JsonToken.VALUE_STRING
-                                    ? Optional.of(parser.getString())
-                                    : Optional.empty();
-                    case BYTE_STRING ->
-                            token == JsonToken.VALUE_STRING
-                                    ? bytes(parser.getString())
-                                    : Optional.empty();
-                    case INT -> integer(field).map(BigInteger::intValue);
-                    case LONG -> integer(field).map(BigInteger::longValue);
-                    case ENUM -> integer(field).map(number -> constant(field, number));
-                    case FLOAT, DOUBLE, MESSAGE ->
-                            throw new IllegalStateException("no request has a " + field.getType());
-                };
+        Optional<Object> read = switch (field.getJavaType()) {
+            case BOOLEAN -> token.isBoolean() ? Optional.of(parser.getBooleanValue()) : Optional.empty();
+            case STRING -> token == JsonToken.VALUE_STRING ? Optional.of(parser.getString()) : Optional.empty();
+            case BYTE_STRING -> token == JsonToken.VALUE_STRING ? bytes(parser.getString()) : Optional.empty();
+            case INT -> integer(field).map(BigInteger::intValue);
+            case LONG -> integer(field).map(BigInteger::longValue);
+            case ENUM -> integer(field).map(number -> constant(field, number));
+            case FLOAT, DOUBLE, MESSAGE -> throw new IllegalStateException("no request has a " + field.getType());
+        };
         if (read.isEmpty()) {
             int at = position();
             throw wrong(
                     at,
                     "invalid value for %s field %s: %s"
                             .formatted(
-                                    field.getType().name().toLowerCase(Locale.ROOT),
-                                    field.getJsonName(),
-                                    token(at)));
+                                    field.getType().name().toLowerCase(Locale.ROOT), field.getJsonName(), token(at)));
         }
         return read;
     }
@@ -184,18 +165,15 @@ final class JsonReader {
 
     /** A whole number, as such or in quotes, that the field can hold. */
     private Optional<BigInteger> integer(FieldDescriptor field) {
-        boolean isNumber =
-                parser.currentToken().isNumeric()
-                        || parser.currentToken() == JsonToken.VALUE_STRING;
+        boolean isNumber = parser.currentToken().isNumeric() || parser.currentToken() == JsonToken.VALUE_STRING;
         String number = isNumber ? parser.getString() : "";
         if (number.length() > NUMBER_LENGTH || !NUMBER.matcher(number).matches()) {
             return Optional.empty();
         }
-        boolean isUnsigned =
-                switch (field.getType()) {
-                    case UINT32, UINT64, FIXED32, FIXED64 -> true;
-                    default -> false;
-                };
+        boolean isUnsigned = switch (field.getType()) {
+            case UINT32, UINT64, FIXED32, FIXED64 -> true;
+            default -> false;
+        };
         int bits = field.getJavaType() == FieldDescriptor.JavaType.LONG ? 64 : 32;
         try {
             BigDecimal exact = new BigDecimal(number);
@@ -203,10 +181,7 @@ final class JsonReader {
                 return Optional.empty(); // a short text can stand for millions of digits
             }
             BigInteger whole = exact.toBigIntegerExact();
-            boolean fits =
-                    isUnsigned
-                            ? whole.signum() >= 0 && whole.bitLength() <= bits
-                            : whole.bitLength() < bits;
+            boolean fits = isUnsigned ? whole.signum() >= 0 && whole.bitLength() <= bits : whole.bitLength() < bits;
             return fits ? Optional.of(whole) : Optional.empty();
         } catch (ArithmeticException | NumberFormatException _) {
             return Optional.empty();
@@ -230,8 +205,7 @@ final class JsonReader {
 
     private MismatchException unexpected() {
         int at = position();
-        return new MismatchException(
-                "syntax error " + place(at) + ": unexpected token " + token(at));
+        return new MismatchException("syntax error " + place(at) + ": unexpected token " + token(at));
     }
 
     private MismatchException wrong(int at, String what) {

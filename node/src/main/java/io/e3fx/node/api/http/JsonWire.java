@@ -38,8 +38,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     public Optional<String> metadata(String name) {
         return name.equals("token")
                 ? exchange.header("Authorization")
-                        .map(token ->
-                                token.startsWith(BEARER) ? token.substring(BEARER.length()) : token)
+                        .map(token -> token.startsWith(BEARER) ? token.substring(BEARER.length()) : token)
                 : exchange.header("Grpc-Metadata-" + name);
     }
 
@@ -87,8 +86,8 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         }
         if (message.getSerializedSize() <= MAX_ONE_CHUNK_BYTES) {
             ClientConnection.chunks(exchange.request())
-                    .ifPresent(
-                            chunks -> chunks.announceChunk(JsonWriter.lazyLine(message).count()));
+                    .ifPresent(chunks ->
+                            chunks.announceChunk(JsonWriter.lazyLine(message).count()));
         }
         return JsonWriter.lazyLine(message);
     }

@@ -34,14 +34,13 @@ final class JsonWriter {
 
     /** One response of a stream, as a line. */
     static ByteBuffer line(Message message) {
-        return ByteBuffer.wrap(
-                encode(json -> {
-                    json.writeStartObject();
-                    json.writeName("result");
-                    MessageJson.write(json, message);
-                    json.writeEndObject();
-                    json.writeRaw('\n');
-                }));
+        return ByteBuffer.wrap(encode(json -> {
+            json.writeStartObject();
+            json.writeName("result");
+            MessageJson.write(json, message);
+            json.writeEndObject();
+            json.writeRaw('\n');
+        }));
     }
 
     /** The same bytes as {@link #only}, for a message of any size. */
@@ -52,63 +51,50 @@ final class JsonWriter {
         return commaSeparated(
                 "{",
                 message.getAllFields().entrySet().stream()
-                        .map(field ->
-                                LazyBytes.concat(
-                                        LazyBytes.of('"' + field.getKey().getName() + "\":"),
-                                        value(field.getKey(), field.getValue()))),
+                        .map(field -> LazyBytes.concat(
+                                LazyBytes.of('"' + field.getKey().getName() + "\":"),
+                                value(field.getKey(), field.getValue()))),
                 "}");
     }
 
     /** The same bytes as {@link #line}, for a message of any size. */
     static LazyBytes lazyLine(Message message) {
-        return LazyBytes.concat(
-                LazyBytes.of("{\"result\":"), lazyOnly(message), LazyBytes.of("}\n"));
+        return LazyBytes.concat(LazyBytes.of("{\"result\":"), lazyOnly(message), LazyBytes.of("}\n"));
     }
 
     private static LazyBytes value(FieldDescriptor field, Object value) {
         return switch (value) {
-            case List<?> values ->
-                    commaSeparated("[", values.stream().map(each -> value(field, each)), "]");
+            case List<?> values -> commaSeparated("[", values.stream().map(each -> value(field, each)), "]");
             case Message part -> lazyOnly(part);
-            case ByteString bytes ->
-                    LazyBytes.concat(LazyBytes.of("\""), base64(bytes), LazyBytes.of("\""));
-            default ->
-                    literal(ByteBuffer.wrap(encode(json -> MessageJson.write(json, field, value))));
+            case ByteString bytes -> LazyBytes.concat(LazyBytes.of("\""), base64(bytes), LazyBytes.of("\""));
+            default -> literal(ByteBuffer.wrap(encode(json -> MessageJson.write(json, field, value))));
         };
     }
 
     private static LazyBytes base64(ByteString bytes) {
-        return LazyBytes.concat(
-                IntStream.iterate(0, start -> start < bytes.size(), start -> start + SLICE_BYTES)
-                        .mapToObj(start ->
-                                bytes.substring(start, Math.min(start + SLICE_BYTES, bytes.size())))
-                        .map(slice ->
-                                literal(
-                                        ByteBuffer.wrap(
-                                                Base64.getEncoder().encode(slice.toByteArray())))));
+        return LazyBytes.concat(IntStream.iterate(0, start -> start < bytes.size(), start -> start + SLICE_BYTES)
+                .mapToObj(start -> bytes.substring(start, Math.min(start + SLICE_BYTES, bytes.size())))
+                .map(slice -> literal(ByteBuffer.wrap(Base64.getEncoder().encode(slice.toByteArray())))));
     }
 
     private static LazyBytes commaSeparated(String start, Stream<LazyBytes> elements, String end) {
         Iterator<LazyBytes> each = elements.iterator();
-        Iterator<LazyBytes> separated =
-                new Iterator<>() {
-                    private boolean isFirst = true;
+        Iterator<LazyBytes> separated = new Iterator<>() {
+            private boolean isFirst = true;
 
-                    @Override
-                    public boolean hasNext() {
-                        return each.hasNext();
-                    }
+            @Override
+            public boolean hasNext() {
+                return each.hasNext();
+            }
 
-                    @Override
-                    public LazyBytes next() {
-                        LazyBytes next =
-                                isFirst ? each.next() : LazyBytes.concat(COMMA, each.next());
-                        isFirst = false;
-                        return next;
-                    }
-                };
-        return LazyBytes.concat(
-                LazyBytes.of(start), new LazyBytes.Sequence(separated), LazyBytes.of(end));
+            @Override
+            public LazyBytes next() {
+                LazyBytes next = isFirst ? each.next() : LazyBytes.concat(COMMA, each.next());
+                isFirst = false;
+                return next;
+            }
+        };
+        return LazyBytes.concat(LazyBytes.of(start), new LazyBytes.Sequence(separated), LazyBytes.of(end));
     }
 
     private static LazyBytes literal(ByteBuffer bytes) {

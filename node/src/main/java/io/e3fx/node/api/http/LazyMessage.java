@@ -47,9 +47,7 @@ public final class LazyMessage extends AbstractMessage {
             for (var rest = values.iterator(); size < Integer.MAX_VALUE && rest.hasNext(); ) {
                 Object value = rest.next();
                 int length =
-                        value instanceof Message message
-                                ? message.getSerializedSize()
-                                : ((ByteString) value).size();
+                        value instanceof Message message ? message.getSerializedSize() : ((ByteString) value).size();
                 size += tagSize + CodedOutputStream.computeUInt32SizeNoTag(length) + (long) length;
             }
             memoizedSize = Math.clamp(size, 0, Integer.MAX_VALUE);

@@ -31,11 +31,7 @@ final class LongAnswer implements Callback {
      *
      * @param pieces an empty piece ends the writing, the last piece also the response
      */
-    LongAnswer(
-            Content.Sink sink,
-            Supplier<ServerExchange.Piece> pieces,
-            Executor pool,
-            Callback whenWritten) {
+    LongAnswer(Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
         this.sink = sink;
         this.rest = new SoftReference<>(pieces);
         this.pool = pool;

@@ -9,16 +9,14 @@ import org.eclipse.jetty.util.Callback;
 
 /** Answers a client that speaks plain HTTP on a TLS port with a text; etcd closes the connection without a word. */
 final class PlainHttpRefusal extends DetectorConnectionFactory {
-    private static final byte[] ANSWER =
-            """
+    private static final byte[] ANSWER = """
             HTTP/1.1 400 Bad Request\r
             Content-Type: text/plain; charset=utf-8\r
             Content-Length: 48\r
             Connection: close\r
             \r
             Client sent an HTTP request to an HTTPS server.
-            """
-                    .getBytes(StandardCharsets.US_ASCII);
+            """.getBytes(StandardCharsets.US_ASCII);
 
     PlainHttpRefusal(TlsConnection.Factory tls) {
         super(tls);

@@ -44,12 +44,9 @@ public final class Readiness {
         if (isReady) {
             request.complete(null);
         }
-        CompletableFuture<Void> answer =
-                request.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-                        .exceptionallyCompose(_ ->
-                                CompletableFuture.failedFuture(
-                                        new NotCommittedException(
-                                                "this member has not caught up yet")));
+        CompletableFuture<Void> answer = request.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(_ ->
+                        CompletableFuture.failedFuture(new NotCommittedException("this member has not caught up yet")));
         var _ = request.whenComplete((_, _) -> waiting.remove(key));
         return answer;
     }

@@ -52,8 +52,7 @@ public final class RequestBody implements Invocable.Task {
         NO_ROOM
     }
 
-    private RequestBody(
-            ServerExchange exchange, Bounds bounds, BodyMemory memory, Answers answers) {
+    private RequestBody(ServerExchange exchange, Bounds bounds, BodyMemory memory, Answers answers) {
         this.exchange = exchange;
         this.bounds = bounds;
         this.memory = memory;

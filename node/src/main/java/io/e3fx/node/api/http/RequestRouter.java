@@ -24,12 +24,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
     private final Resources resources;
     private final List<Api> apis;
 
-    RequestRouter(
-            ApiSettings settings,
-            ApiLimits limits,
-            HttpMetrics requests,
-            Resources resources,
-            List<Api> apis) {
+    RequestRouter(ApiSettings settings, ApiLimits limits, HttpMetrics requests, Resources resources, List<Api> apis) {
         this.corsOrigins = settings.access().corsOrigins();
         this.guard = new WebGuard(settings.access(), settings.advertisedClientUrls());
         this.lineBytes = limits.head().lineBytes();
@@ -44,16 +39,13 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         Optional<RequestTarget> target = RequestTarget.parse(rawTarget);
         String path = target.map(RequestTarget::path).orElse("");
         Optional<Api> api = api(path);
-        HttpMetrics.Endpoint endpoint =
-                api.map(found -> found.group(path)).orElse(HttpMetrics.Endpoint.OTHER);
+        HttpMetrics.Endpoint endpoint = api.map(found -> found.group(path)).orElse(HttpMetrics.Endpoint.OTHER);
         TimedAnswer timed = new TimedAnswer(requests, endpoint, request, response, callback);
         if (target.isEmpty()) {
-            UnreadBody.passOver(
-                    request, response, () -> Response.writeError(request, response, timed, 400));
+            UnreadBody.passOver(request, response, () -> Response.writeError(request, response, timed, 400));
             return true;
         }
-        ServerExchange exchange =
-                new ServerExchange(request, target.get(), response, timed, resources);
+        ServerExchange exchange = new ServerExchange(request, target.get(), response, timed, resources);
         int requestLineBytes = request.getMethod().length() + rawTarget.length() + 12;
         if (requestLineBytes > lineBytes) {
             response.getHeaders().add(HttpHeader.CONNECTION, "close");
@@ -61,11 +53,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
             return true;
         }
         Optional<WebGuard.Refusal> refusal =
-                guard.check(
-                        request.getMethod(),
-                        target.get().authority(),
-                        request.getHeaders(),
-                        listener(request));
+                guard.check(request.getMethod(), target.get().authority(), request.getHeaders(), listener(request));
         if (refusal.isPresent()) {
             // In the form that etcdctl shows.
             exchange.answerMessage(refusal.get().status(), refusal.get().text());
@@ -85,8 +73,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
     }
 
     private static WebGuard.Listener listener(Request request) {
-        if (!(request.getConnectionMetaData().getConnector()
-                instanceof ClientConnector connector)) {
+        if (!(request.getConnectionMetaData().getConnector() instanceof ClientConnector connector)) {
             return WebGuard.Listener.OTHER;
         }
         if (connector.isSecure()) {
@@ -138,8 +125,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         exchange.headers().add(HttpHeader.LOCATION, location);
         switch (exchange.method()) {
             case "GET", "HEAD" -> {
-                String page =
-                        "<a href=\"" + htmlEscaped(location) + "\">Moved Permanently</a>.\n\n";
+                String page = "<a href=\"" + htmlEscaped(location) + "\">Moved Permanently</a>.\n\n";
                 exchange.answerText(301, ContentType.HTML, page);
             }
             default -> exchange.answerEmpty(301);

@@ -48,8 +48,7 @@ public record RequestTarget(String authority, String path, String query, boolean
         return of(rest.substring(2, end), rest.substring(end), query, mark >= 0);
     }
 
-    private static Optional<RequestTarget> of(
-            String authority, String path, String query, boolean hasQuery) {
+    private static Optional<RequestTarget> of(String authority, String path, String query, boolean hasQuery) {
         String host = authority.substring(authority.lastIndexOf('@') + 1);
         return decoded(path).map(decoded -> new RequestTarget(host, decoded, query, hasQuery));
     }

@@ -12,8 +12,4 @@ import java.util.concurrent.Executor;
  * @param responses the memory for response buffers that clients have not read yet
  */
 record Resources(
-        Executor pool,
-        SerialExecutor answers,
-        SerialExecutor events,
-        BodyMemory bodies,
-        BodyMemory responses) {}
+        Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {}

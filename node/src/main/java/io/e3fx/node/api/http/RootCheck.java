@@ -22,14 +22,14 @@ public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
             State state, BasicCredentials credentials, Optional<String> certifiedUser) {
         return switch (credentials) {
             case BasicCredentials.None() ->
-                    CompletableFuture.completedFuture(
-                            certifiedUser.flatMap(name -> api.rootUser(state, name)).isPresent());
+                CompletableFuture.completedFuture(
+                        certifiedUser.flatMap(name -> api.rootUser(state, name)).isPresent());
             case BasicCredentials.Malformed() -> CompletableFuture.completedFuture(false);
             case BasicCredentials.Basic basic ->
-                    api.rootUser(state, basic.user())
-                            .flatMap(EtcdApi.RootUser::passwordHash)
-                            .map(hash -> bcrypt.check(basic.password(), hash))
-                            .orElseGet(() -> CompletableFuture.completedFuture(false));
+                api.rootUser(state, basic.user())
+                        .flatMap(EtcdApi.RootUser::passwordHash)
+                        .map(hash -> bcrypt.check(basic.password(), hash))
+                        .orElseGet(() -> CompletableFuture.completedFuture(false));
         };
     }
 

@@ -60,11 +60,7 @@ public record Rpc<Q extends Message, R extends Message>(
     Rpc<Q, R> counted(CallMetrics metrics) {
         CallMetrics.Method calls = metrics.of(kind.inMetrics, path);
         return new Rpc<>(
-                path,
-                gatewayPaths,
-                emptyRequest,
-                kind,
-                call -> new CountedBidiStream<>(opener.open(call), calls));
+                path, gatewayPaths, emptyRequest, kind, call -> new CountedBidiStream<>(opener.open(call), calls));
     }
 
     /** One request, one answer. */
@@ -75,12 +71,11 @@ public record Rpc<Q extends Message, R extends Message>(
                 gatewayPaths,
                 emptyRequest,
                 Kind.UNARY,
-                call ->
-                        new UnaryRequest<>(request -> {
-                            var reply = new UnaryAnswer<R>(call);
-                            function.answer(call, request, reply);
-                            return reply;
-                        }));
+                call -> new UnaryRequest<>(request -> {
+                    var reply = new UnaryAnswer<R>(call);
+                    function.answer(call, request, reply);
+                    return reply;
+                }));
     }
 
     /**
@@ -89,10 +84,7 @@ public record Rpc<Q extends Message, R extends Message>(
      * @param function its stream has one answer at most, and hears when the client goes
      */
     public static <Q extends Message, R extends Message> Rpc<Q, R> waiting(
-            String path,
-            List<String> gatewayPaths,
-            Q emptyRequest,
-            ServerStreaming<Q, R> function) {
+            String path, List<String> gatewayPaths, Q emptyRequest, ServerStreaming<Q, R> function) {
         return new Rpc<>(
                 path,
                 gatewayPaths,
@@ -103,10 +95,7 @@ public record Rpc<Q extends Message, R extends Message>(
 
     /** One request, many answers. */
     public static <Q extends Message, R extends Message> Rpc<Q, R> serverStreaming(
-            String path,
-            List<String> gatewayPaths,
-            Q emptyRequest,
-            ServerStreaming<Q, R> function) {
+            String path, List<String> gatewayPaths, Q emptyRequest, ServerStreaming<Q, R> function) {
         return new Rpc<>(
                 path,
                 gatewayPaths,

@@ -9,11 +9,9 @@ package io.e3fx.node.api.http;
  * @param framesPerSecond how many frames that carry no data a connection may send, pings aside; one that sends more is
  *     closed. Ending a call early takes one, and clients do so with hundreds at a time when they stop
  */
-public record RpcLimits(
-        int requestBytes, RequestBody.Bounds json, int streams, int framesPerSecond) {
+public record RpcLimits(int requestBytes, RequestBody.Bounds json, int streams, int framesPerSecond) {
     /** The answer to a request for which others leave no room. */
-    static final CallStatus NO_ROOM =
-            new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+    static final CallStatus NO_ROOM = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     static CallStatus tooLong(long bytes, int limit) {
         return new CallStatus(

@@ -39,8 +39,8 @@ public final class Rpcs {
     Rpcs counted(CallMetrics metrics) {
         Rpcs same = new Rpcs(List.of());
         byPath.forEach((path, method) -> same.byPath.put(path, method.counted(metrics)));
-        byGatewayPath.forEach((path, method) ->
-                same.byGatewayPath.put(path, same.byPath.getOrDefault(method.path(), method)));
+        byGatewayPath.forEach(
+                (path, method) -> same.byGatewayPath.put(path, same.byPath.getOrDefault(method.path(), method)));
         return same;
     }
 
@@ -66,8 +66,7 @@ public final class Rpcs {
     CallStatus unknown(String path) {
         int end = path.lastIndexOf('/');
         String service = path.substring(Math.min(1, path.length()), Math.max(1, end));
-        boolean isKnown =
-                byPath.keySet().stream().anyMatch(known -> known.startsWith("/" + service + "/"));
+        boolean isKnown = byPath.keySet().stream().anyMatch(known -> known.startsWith("/" + service + "/"));
         return new CallStatus(
                 StatusCode.UNIMPLEMENTED,
                 isKnown

@@ -34,12 +34,9 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     private static final int MIN_PIECE_BYTES = 2 << 10;
 
     /** The limit of etcd, and of a protobuf message. */
-    private static final CallStatus TOO_LARGE =
-            new CallStatus(
-                    StatusCode.RESOURCE_EXHAUSTED,
-                    "grpc: trying to send message larger than max ("
-                            + Integer.MAX_VALUE
-                            + " bytes)");
+    private static final CallStatus TOO_LARGE = new CallStatus(
+            StatusCode.RESOURCE_EXHAUSTED,
+            "grpc: trying to send message larger than max (" + Integer.MAX_VALUE + " bytes)");
 
     private static final CallStatus TOO_LATE =
             new CallStatus(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
@@ -73,12 +70,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
      *
      * @param whenOver completes when the answer is sent, or can't be
      */
-    ServerCall(
-            Request request,
-            Callback whenOver,
-            CallWire<Q, R> wire,
-            Rpc.Opener<Q, R> opener,
-            Resources resources) {
+    ServerCall(Request request, Callback whenOver, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
         this.request = request;
         this.whenOver = whenOver;
         this.wire = wire;
@@ -93,11 +85,8 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         request.addIdleTimeoutListener(_ -> !isQuiet);
         request.addFailureListener(this::abort);
         neighbours.add(this);
-        timeout.ifPresent(time ->
-                deadline =
-                        request.getComponents()
-                                .getScheduler()
-                                .schedule(this::expire, time.toMillis(), TimeUnit.MILLISECONDS));
+        timeout.ifPresent(time -> deadline =
+                request.getComponents().getScheduler().schedule(this::expire, time.toMillis(), TimeUnit.MILLISECONDS));
         iterate();
     }
 
@@ -165,19 +154,18 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
                 break;
             }
             boolean heard = !heardAll && !awaitsRequests && open.takesRequests() && hear(open);
-            goesOn =
-                    switch (open.next()) {
-                        case AnswerStream.Next.Answer(R message) -> {
-                            answers.add(message);
-                            answersBytes += LazyMessage.knownSize(message);
-                            yield answersBytes < MOST_BYTES && wire.takesBatches();
-                        }
-                        case AnswerStream.Next.End(CallStatus status) -> {
-                            outcome = status;
-                            yield false;
-                        }
-                        case AnswerStream.Next.Nothing() -> heard;
-                    };
+            goesOn = switch (open.next()) {
+                case AnswerStream.Next.Answer(R message) -> {
+                    answers.add(message);
+                    answersBytes += LazyMessage.knownSize(message);
+                    yield answersBytes < MOST_BYTES && wire.takesBatches();
+                }
+                case AnswerStream.Next.End(CallStatus status) -> {
+                    outcome = status;
+                    yield false;
+                }
+                case AnswerStream.Next.Nothing() -> heard;
+            };
         }
         if (!answers.isEmpty()) {
             send(open);
@@ -193,9 +181,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         if (heardAll && !looksForLeaving) {
             looksForLeaving = true;
             DisconnectNotice.of(request)
-                    .ifPresent(client ->
-                            client.whenPeerGoes(
-                                    () -> abort(new EofException("the client has gone"))));
+                    .ifPresent(client -> client.whenPeerGoes(() -> abort(new EofException("the client has gone"))));
         }
         return Action.IDLE;
     }
@@ -226,11 +212,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
             }
             open.sending((int) bytes);
             var reader = new LazyBytes.Reader(wire.encode(messages), pieceBytes);
-            new LongAnswer(
-                            wire.sink(),
-                            () -> new ServerExchange.Piece(reader.next(), false),
-                            resources.pool(),
-                            this)
+            new LongAnswer(wire.sink(), () -> new ServerExchange.Piece(reader.next(), false), resources.pool(), this)
                     .start(reader.next());
         } catch (RuntimeException e) {
             LOG.error("a call failed: {}", request.getHttpURI().getPath(), e);

@@ -34,11 +34,7 @@ public final class ServerExchange {
     public record Piece(ByteBuffer bytes, boolean isLast) {}
 
     ServerExchange(
-            Request request,
-            RequestTarget target,
-            Response response,
-            TimedAnswer callback,
-            Resources resources) {
+            Request request, RequestTarget target, Response response, TimedAnswer callback, Resources resources) {
         this.request = request;
         this.target = target;
         this.response = response;
@@ -83,20 +79,16 @@ public final class ServerExchange {
     /**
      * Continues when {@code future} is done, on whatever thread. When our code fails there, the client still gets an answer.
      */
-    public <T> void whenDone(
-            CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
-        var _ =
-                future.whenComplete((result, failure) ->
-                        resources
-                                .answers()
-                                .execute(() ->
-                                        attempt(() -> {
-                                            if (failure == null) {
-                                                onResult.accept(result);
-                                            } else {
-                                                onFailure.accept(failure);
-                                            }
-                                        })));
+    public <T> void whenDone(CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
+        var _ = future.whenComplete((result, failure) -> resources
+                .answers()
+                .execute(() -> attempt(() -> {
+                    if (failure == null) {
+                        onResult.accept(result);
+                    } else {
+                        onFailure.accept(failure);
+                    }
+                })));
     }
 
     /** Goes on with work that takes long. */
@@ -126,8 +118,7 @@ public final class ServerExchange {
 
     public void answerEmpty(int status) {
         response.setStatus(status);
-        UnreadBody.passOver(
-                request, response, () -> response.write(true, BufferUtil.EMPTY_BUFFER, callback));
+        UnreadBody.passOver(request, response, () -> response.write(true, BufferUtil.EMPTY_BUFFER, callback));
     }
 
     /** Answers 200 with a long document: each piece is made, on a thread of the pool, when the one before it is on its way. */

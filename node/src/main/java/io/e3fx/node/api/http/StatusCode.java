@@ -41,10 +41,9 @@ public enum StatusCode {
             case OK -> "OK";
             case CANCELLED -> "Canceled";
             default ->
-                    Arrays.stream(name().split("_", -1))
-                            .map(word ->
-                                    word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-                            .collect(Collectors.joining());
+                Arrays.stream(name().split("_", -1))
+                        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining());
         };
     }
 

@@ -39,13 +39,10 @@ public final class StreamingAnswer {
         exchange.headers().add(contentType.field());
         request.addIdleTimeoutListener(_ -> false);
         request.addFailureListener(sending::abort);
-        UnreadBody.passOver(
-                request,
-                exchange.response(),
-                () -> {
-                    started = true;
-                    sending.iterate();
-                });
+        UnreadBody.passOver(request, exchange.response(), () -> {
+            started = true;
+            sending.iterate();
+        });
     }
 
     /** Has the answer look at its source, maybe before it has begun. Only schedules that, so any thread may call it. */
@@ -73,8 +70,7 @@ public final class StreamingAnswer {
                 return Action.SCHEDULED;
             }
             if (!looksForLeaving) {
-                looksForLeaving =
-                        true; // not before, else a client that has gone already gets an error
+                looksForLeaving = true; // not before, else a client that has gone already gets an error
                 lookForLeaving();
             }
             Optional<ServerExchange.Piece> next = pieces.next();
@@ -88,9 +84,7 @@ public final class StreamingAnswer {
 
         private void lookForLeaving() {
             DisconnectNotice.of(exchange.request())
-                    .ifPresent(endPoint ->
-                            endPoint.whenPeerGoes(
-                                    () -> abort(new EofException("the client has gone"))));
+                    .ifPresent(endPoint -> endPoint.whenPeerGoes(() -> abort(new EofException("the client has gone"))));
         }
 
         @Override

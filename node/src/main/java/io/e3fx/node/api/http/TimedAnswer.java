@@ -14,11 +14,7 @@ final class TimedAnswer extends Callback.Nested {
     private volatile boolean isLeftOut;
 
     TimedAnswer(
-            HttpMetrics metrics,
-            HttpMetrics.Endpoint endpoint,
-            Request request,
-            Response response,
-            Callback callback) {
+            HttpMetrics metrics, HttpMetrics.Endpoint endpoint, Request request, Response response, Callback callback) {
         super(callback);
         this.metrics = metrics;
         this.endpoint = endpoint;

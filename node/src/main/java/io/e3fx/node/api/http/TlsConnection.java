@@ -20,8 +20,7 @@ import org.slf4j.LoggerFactory;
 final class TlsConnection extends SslConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TlsConnection.class);
 
-    private TlsConnection(
-            Connector connector, EndPoint endPoint, SSLEngine engine, SslContextFactory engines) {
+    private TlsConnection(Connector connector, EndPoint endPoint, SSLEngine engine, SslContextFactory engines) {
         super(connector.getByteBufferPool(), connector.getExecutor(), engines, endPoint, engine);
     }
 
@@ -69,8 +68,7 @@ final class TlsConnection extends SslConnection {
         }
 
         @Override
-        protected SslConnection newSslConnection(
-                Connector connector, EndPoint endPoint, SSLEngine engine) {
+        protected SslConnection newSslConnection(Connector connector, EndPoint endPoint, SSLEngine engine) {
             return new TlsConnection(connector, endPoint, engine, getSslContextFactory());
         }
     }

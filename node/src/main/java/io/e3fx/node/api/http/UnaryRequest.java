@@ -17,10 +17,7 @@ final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     @Override
     public void receive(Q received) {
         if (request != null) {
-            refusal =
-                    new CallStatus(
-                            StatusCode.INTERNAL,
-                            "more than one request for a method that takes one");
+            refusal = new CallStatus(StatusCode.INTERNAL, "more than one request for a method that takes one");
         }
         request = received;
     }

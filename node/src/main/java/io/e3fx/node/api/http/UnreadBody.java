@@ -36,13 +36,10 @@ final class UnreadBody implements Invocable.Task {
      * that is too long or cannot be read, the answer is the connection's last.
      */
     static void passOver(Request request, Response response, Runnable then) {
-        await(
-                request,
-                then,
-                _ -> {
-                    response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
-                    then.run();
-                });
+        await(request, then, _ -> {
+            response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
+            then.run();
+        });
     }
 
     /** The same, but goes on with {@code broken} after a body that can't be read, or is too long. */

@@ -29,17 +29,14 @@ public final class Utf8 {
         if (first >= 0xe0 && first <= 0xef) {
             int low = first == 0xe0 ? 0xa0 : 0x80; // nothing longer than needed
             int high = first == 0xed ? 0x9f : 0xbf; // no halves of UTF-16 pairs
-            return follows(text, end, at + 1, low, high) && follows(text, end, at + 2, 0x80, 0xbf)
-                    ? 3
-                    : 0;
+            return follows(text, end, at + 1, low, high) && follows(text, end, at + 2, 0x80, 0xbf) ? 3 : 0;
         }
         if (first >= 0xf0 && first <= 0xf4) {
             int low = first == 0xf0 ? 0x90 : 0x80;
             int high = first == 0xf4 ? 0x8f : 0xbf; // up to U+10FFFF
-            boolean valid =
-                    follows(text, end, at + 1, low, high)
-                            && follows(text, end, at + 2, 0x80, 0xbf)
-                            && follows(text, end, at + 3, 0x80, 0xbf);
+            boolean valid = follows(text, end, at + 1, low, high)
+                    && follows(text, end, at + 2, 0x80, 0xbf)
+                    && follows(text, end, at + 3, 0x80, 0xbf);
             return valid ? 4 : 0;
         }
         return 0;

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebGuard {
     /** The machine itself, as its containers call it. */
-    private static final Set<String> HOST_OF_CONTAINERS =
-            Set.of("host.docker.internal", "host.containers.internal");
+    private static final Set<String> HOST_OF_CONTAINERS = Set.of("host.docker.internal", "host.containers.internal");
 
     private final Set<String> namedOrigins;
     private final Set<String> hostWhitelist;
@@ -61,8 +60,7 @@ final class WebGuard {
      *
      * @param authority the host that the request line names, with its port; empty when it names none
      */
-    Optional<Refusal> check(
-            String method, String authority, HttpFields headers, Listener listener) {
+    Optional<Refusal> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
         // A browser repeats the host of an absolute target in the header Host, so only a whitelist
         // needs both (case absolute-form).
@@ -79,9 +77,7 @@ final class WebGuard {
             return Optional.of(foreign());
         }
         boolean foreignOrigin =
-                origins.stream()
-                        .anyMatch(origin ->
-                                !namedOrigins.contains(origin) && !isOwn(origin, host, listener));
+                origins.stream().anyMatch(origin -> !namedOrigins.contains(origin) && !isOwn(origin, host, listener));
         return isWriting(method) && foreignOrigin ? Optional.of(foreign()) : Optional.empty();
     }
 
@@ -131,8 +127,7 @@ final class WebGuard {
         String name = withoutFinalDot(host);
         int dot = name.lastIndexOf('.');
         boolean endsNumeric =
-                dot + 1 < name.length()
-                        && name.substring(dot + 1).chars().allMatch(c -> c >= '0' && c <= '9');
+                dot + 1 < name.length() && name.substring(dot + 1).chars().allMatch(c -> c >= '0' && c <= '9');
         return dot >= 0 && !name.contains(":") && !endsNumeric;
     }
 

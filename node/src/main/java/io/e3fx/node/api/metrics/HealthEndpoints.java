@@ -34,8 +34,7 @@ final class HealthEndpoints {
     /** A line of what was looked at; why it failed is empty when it is well. */
     private record Check(String name, Optional<String> failure) {
         String line() {
-            return failure.map(why -> "[-]" + name + " failed: " + why)
-                    .orElseGet(() -> "[+]" + name + " ok");
+            return failure.map(why -> "[-]" + name + " failed: " + why).orElseGet(() -> "[+]" + name + " ok");
         }
     }
 
@@ -71,20 +70,15 @@ final class HealthEndpoints {
     /** Whether clients can be sent here. */
     void ready(ServerExchange exchange) {
         Query query = Query.of(exchange);
-        Optional<String> corruption =
-                alarms(query).stream()
-                        .filter(alarm -> alarm.equals(Alarm.Kind.CORRUPT.name()))
-                        .findFirst()
-                        .map(alarm -> "alarm activated: " + alarm);
+        Optional<String> corruption = alarms(query).stream()
+                .filter(alarm -> alarm.equals(Alarm.Kind.CORRUPT.name()))
+                .findFirst()
+                .map(alarm -> "alarm activated: " + alarm);
         List<Check> checks = List.of(new Check("data_corruption", corruption), ownRead());
         exchange.whenDone(
                 quorum(),
                 _ -> answer(exchange, query, with(checks, Optional.empty())),
-                _ ->
-                        answer(
-                                exchange,
-                                query,
-                                with(checks, Optional.of("etcdserver: request timed out"))));
+                _ -> answer(exchange, query, with(checks, Optional.of("etcdserver: request timed out"))));
     }
 
     private static List<Check> with(List<Check> checks, Optional<String> failure) {
@@ -94,16 +88,11 @@ final class HealthEndpoints {
     }
 
     private Check ownRead() {
-        return new Check(
-                "serializable_read",
-                readiness.isReady() ? Optional.empty() : Optional.of("not ready"));
+        return new Check("serializable_read", readiness.isReady() ? Optional.empty() : Optional.of("not ready"));
     }
 
     private CompletableFuture<Applied> quorum() {
-        return consensus
-                .readBarrier()
-                .copy()
-                .orTimeout(HEALTH_CHECK.toMillis(), TimeUnit.MILLISECONDS);
+        return consensus.readBarrier().copy().orTimeout(HEALTH_CHECK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private List<String> alarms(Query query) {
@@ -114,14 +103,14 @@ final class HealthEndpoints {
     }
 
     private static void answer(ServerExchange exchange, Query query, List<Check> checks) {
-        List<Check> asked =
-                checks.stream().filter(check -> !query.has("exclude", check.name())).toList();
+        List<Check> asked = checks.stream()
+                .filter(check -> !query.has("exclude", check.name()))
+                .toList();
         String lines = asked.stream().map(check -> check.line() + "\n").collect(joining());
         if (asked.stream().anyMatch(check -> check.failure().isPresent())) {
             exchange.answerPage(503, lines);
         } else {
-            exchange.answerText(
-                    200, ContentType.TEXT, query.has("verbose") ? lines + "ok\n" : "ok\n");
+            exchange.answerText(200, ContentType.TEXT, query.has("verbose") ? lines + "ok\n" : "ok\n");
         }
     }
 
@@ -140,8 +129,7 @@ final class HealthEndpoints {
         }
 
         boolean has(String name) {
-            return parameters.stream()
-                    .anyMatch(one -> one.equals(name) || one.startsWith(name + "="));
+            return parameters.stream().anyMatch(one -> one.equals(name) || one.startsWith(name + "="));
         }
 
         boolean has(String name, String value) {

@@ -44,14 +44,12 @@ final class MetricsEndpoint {
 
     private MemberStatus status() {
         Applied applied = member.consensus().applied();
-        MemberStatus.Identity identity =
-                new MemberStatus.Identity(
-                        member.self().id().text(),
-                        ServedMember.ETCD_VERSION,
-                        applied.state().etcdVersion().orElse(""));
+        MemberStatus.Identity identity = new MemberStatus.Identity(
+                member.self().id().text(),
+                ServedMember.ETCD_VERSION,
+                applied.state().etcdVersion().orElse(""));
         V3Store v3 = applied.state().v3();
-        return new MemberStatus(
-                identity, raft(), store(applied), new MemberStatus.Mvcc(v3.revision(), v3.bytes()));
+        return new MemberStatus(identity, raft(), store(applied), new MemberStatus.Mvcc(v3.revision(), v3.bytes()));
     }
 
     private MemberStatus.Raft raft() {
@@ -62,8 +60,7 @@ final class MetricsEndpoint {
                 role(leadership),
                 leadership.raftTerm(),
                 details.leaderChanges(),
-                new MemberStatus.Log(
-                        log.first(), log.flushed(), log.committed(), log.applied(), log.snapshot()),
+                new MemberStatus.Log(log.first(), log.flushed(), log.committed(), log.applied(), log.snapshot()),
                 details.proposals().pending(),
                 details.proposals().failed());
     }
@@ -72,9 +69,7 @@ final class MetricsEndpoint {
         if (leadership.leader().isEmpty()) {
             return MemberStatus.Role.LEADERLESS;
         }
-        return leadership.role() == Leadership.Role.LEADER
-                ? MemberStatus.Role.LEADER
-                : MemberStatus.Role.LED;
+        return leadership.role() == Leadership.Role.LEADER ? MemberStatus.Role.LEADER : MemberStatus.Role.LED;
     }
 
     private MemberStatus.Store store(Applied applied) {
@@ -97,10 +92,7 @@ final class MetricsEndpoint {
     private MemberStatus.Operation reads(String action, ReadCounts.Depth depth) {
         ReadCounts.Reading reading = member.stats().reads().sinceStart(depth);
         return new MemberStatus.Operation(
-                MemberStatus.Kind.READ,
-                action,
-                reading.found() + reading.missed(),
-                reading.missed());
+                MemberStatus.Kind.READ, action, reading.found() + reading.missed(), reading.missed());
     }
 
     private static MemberStatus.Operation writes(Action action, WriteCounts counts) {

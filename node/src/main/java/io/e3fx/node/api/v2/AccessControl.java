@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
 final class AccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
     private static final String INSUFFICIENT = "Insufficient credentials";
-    private static final StoreError UNAUTHORIZED =
-            new StoreError(V2ErrorCode.UNAUTHORIZED, Bytes.of(INSUFFICIENT), 0);
+    private static final StoreError UNAUTHORIZED = new StoreError(V2ErrorCode.UNAUTHORIZED, Bytes.of(INSUFFICIENT), 0);
     private static final String BUSY = "too many passwords are waiting to be checked";
 
     private final Consensus consensus;
@@ -91,8 +90,7 @@ final class AccessControl {
         }
     }
 
-    private void requireV3Root(
-            ServerExchange exchange, State state, String denial, Runnable granted) {
+    private void requireV3Root(ServerExchange exchange, State state, String denial, Runnable granted) {
         exchange.whenDone(
                 v3Root.isRoot(state, BasicCredentials.of(exchange), exchange.certifiedUser()),
                 isRoot -> {
@@ -118,11 +116,10 @@ final class AccessControl {
         switch (BasicCredentials.of(exchange)) {
             case BasicCredentials.None() -> {
                 // A certificate that names no user is a guest's.
-                boolean allowed =
-                        exchange.certifiedUser()
-                                .flatMap(auth::user)
-                                .map(user -> allows(auth, user, demand))
-                                .orElseGet(() -> allowsGuest(auth, demand));
+                boolean allowed = exchange.certifiedUser()
+                        .flatMap(auth::user)
+                        .map(user -> allows(auth, user, demand))
+                        .orElseGet(() -> allowsGuest(auth, demand));
                 finish(exchange, demand, allowed, granted);
             }
             case BasicCredentials.Malformed() -> deny(exchange, demand);
@@ -146,12 +143,7 @@ final class AccessControl {
     private void check(ServerExchange exchange, Demand demand, Claim claim, Runnable granted) {
         exchange.whenDone(
                 passwords.check(claim.auth(), claim.user(), claim.password()),
-                right ->
-                        finish(
-                                exchange,
-                                demand,
-                                right && allowsStill(claim.user(), demand),
-                                granted),
+                right -> finish(exchange, demand, right && allowsStill(claim.user(), demand), granted),
                 failure -> answerFailure(exchange, failure));
     }
 
@@ -179,8 +171,7 @@ final class AccessControl {
         };
     }
 
-    private static void finish(
-            ServerExchange exchange, Demand demand, boolean allowed, Runnable granted) {
+    private static void finish(ServerExchange exchange, Demand demand, boolean allowed, Runnable granted) {
         if (allowed) {
             granted.run();
         } else {

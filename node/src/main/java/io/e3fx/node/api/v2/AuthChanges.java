@@ -22,7 +22,8 @@ final class AuthChanges {
 
     /** Proposes one; the request is answered later. */
     void propose(ServerExchange exchange, V2AuthChange change) {
-        Command<AuthOutcome> command = new Command.ChangeAuth(change, context.clock().instant());
+        Command<AuthOutcome> command =
+                new Command.ChangeAuth(change, context.clock().instant());
         exchange.whenDone(
                 context.consensus().propose(command),
                 committed -> answer(exchange, change, committed.outcome()),
@@ -33,8 +34,8 @@ final class AuthChanges {
         switch (outcome) {
             case AuthOutcome.UserCreated(V2User user) -> {
                 // etcd reports only a user without roles as created (case auth-users).
-                boolean hasRoles =
-                        change instanceof V2AuthChange.PutUser put && !put.roles().isEmpty();
+                boolean hasRoles = change instanceof V2AuthChange.PutUser put
+                        && !put.roles().isEmpty();
                 answer(exchange, hasRoles ? 200 : 201, AuthJson.user(user));
             }
             case AuthOutcome.UserUpdated(V2User user) -> answer(exchange, 200, AuthJson.user(user));
@@ -43,8 +44,7 @@ final class AuthChanges {
             case AuthOutcome.Done() -> {
                 exchange.answer(200, ContentType.JSON, NOTHING);
             }
-            case AuthOutcome.Refused(AuthRefusal refusal) ->
-                    exchange.answerMessage(status(refusal), refusal.message());
+            case AuthOutcome.Refused(AuthRefusal refusal) -> exchange.answerMessage(status(refusal), refusal.message());
         }
     }
 

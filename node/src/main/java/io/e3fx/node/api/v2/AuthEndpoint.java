@@ -32,9 +32,7 @@ final class AuthEndpoint {
 
     /** Whether a path is one of those here. */
     static boolean serves(String path) {
-        return path.equals(ENABLE)
-                || (path + "/").startsWith(USERS + "/")
-                || (path + "/").startsWith(ROLES + "/");
+        return path.equals(ENABLE) || (path + "/").startsWith(USERS + "/") || (path + "/").startsWith(ROLES + "/");
     }
 
     void handle(ServerExchange exchange) {
@@ -68,12 +66,8 @@ final class AuthEndpoint {
                 JsonBytes json = AuthJson.enabled(context.state().v2().auth());
                 exchange.answer(200, ContentType.JSON, json.toBuffer());
             }
-            case "PUT" ->
-                    asRootAfterBody(
-                            exchange, () -> changes.propose(exchange, new V2AuthChange.Enable()));
-            case "DELETE" ->
-                    asRootAfterBody(
-                            exchange, () -> changes.propose(exchange, new V2AuthChange.Disable()));
+            case "PUT" -> asRootAfterBody(exchange, () -> changes.propose(exchange, new V2AuthChange.Enable()));
+            case "DELETE" -> asRootAfterBody(exchange, () -> changes.propose(exchange, new V2AuthChange.Disable()));
             default -> exchange.answerMethodNotAllowed("GET,PUT,DELETE");
         }
     }
@@ -83,27 +77,20 @@ final class AuthEndpoint {
             exchange.answerMethodNotAllowed("GET");
             return;
         }
-        asRoot(
-                exchange,
-                () -> {
-                    if (hasReadableQuery(exchange)) {
-                        collection
-                                .list(context.state().v2().auth())
-                                .answer(exchange, SMALL_LISTING, context.limits().chunkBytes());
-                    }
-                });
+        asRoot(exchange, () -> {
+            if (hasReadableQuery(exchange)) {
+                collection
+                        .list(context.state().v2().auth())
+                        .answer(exchange, SMALL_LISTING, context.limits().chunkBytes());
+            }
+        });
     }
 
     private void handleOne(ServerExchange exchange, AuthCollection collection, String name) {
         switch (exchange.method()) {
             case "GET" -> asRoot(exchange, () -> collection.get(exchange, name));
             case "PUT" ->
-                    asRoot(
-                            exchange,
-                            () ->
-                                    context.readJson(
-                                            exchange,
-                                            body -> collection.put(exchange, name, body)));
+                asRoot(exchange, () -> context.readJson(exchange, body -> collection.put(exchange, name, body)));
             case "DELETE" -> asRootAfterBody(exchange, () -> collection.delete(exchange, name));
             default -> exchange.answerMethodNotAllowed("GET,PUT,DELETE");
         }
@@ -111,11 +98,10 @@ final class AuthEndpoint {
 
     /** Continues for root. Changes also require root while only v3 has auth enabled. */
     private void asRoot(ServerExchange exchange, Runnable granted) {
-        Runnable next =
-                () -> {
-                    V2Headers.nameCluster(exchange, context.clusterId());
-                    granted.run();
-                };
+        Runnable next = () -> {
+            V2Headers.nameCluster(exchange, context.clusterId());
+            granted.run();
+        };
         if (exchange.method().equals("GET")) {
             context.access().requireRoot(exchange, next);
         } else {

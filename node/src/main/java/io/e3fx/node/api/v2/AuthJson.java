@@ -44,10 +44,7 @@ final class AuthJson {
     /** All users, each with the whole of its roles; those that do not exist are left out. */
     static Document users(Auth auth) {
         List<V2User> users = auth.listedUsers().toList();
-        Stream<Piece> list =
-                users.isEmpty()
-                        ? Stream.of(ascii("null"))
-                        : array(users, user -> pieces(auth, user));
+        Stream<Piece> list = users.isEmpty() ? Stream.of(ascii("null")) : array(users, user -> pieces(auth, user));
         return document(concat(ascii("{\"users\":"), list, ascii("}\n")));
     }
 
@@ -83,13 +80,12 @@ final class AuthJson {
     }
 
     private static Stream<Piece> pieces(Auth auth, V2User user) {
-        List<V2Role> roles =
-                user.roles().texts().stream().flatMap(name -> auth.role(name).stream()).toList();
-        Stream<Piece> list =
-                roles.isEmpty()
-                        ? Stream.empty()
-                        : Stream.concat(
-                                Stream.of(ascii(",\"roles\":")), array(roles, AuthJson::pieces));
+        List<V2Role> roles = user.roles().texts().stream()
+                .flatMap(name -> auth.role(name).stream())
+                .toList();
+        Stream<Piece> list = roles.isEmpty()
+                ? Stream.empty()
+                : Stream.concat(Stream.of(ascii(",\"roles\":")), array(roles, AuthJson::pieces));
         Piece start = out -> out.raw(KeyJson.ascii("{\"user\":")).text(user.name());
         return concat(start, list, ascii("}"));
     }
@@ -100,13 +96,9 @@ final class AuthJson {
 
     /** The elements of an array that is not empty, with what is before, between and behind them. */
     private static <T> Stream<Piece> array(List<T> elements, Function<T, Stream<Piece>> pieces) {
-        Stream<Piece> all =
-                IntStream.range(0, elements.size())
-                        .boxed()
-                        .flatMap(i ->
-                                Stream.concat(
-                                        Stream.of(ascii(i == 0 ? "[" : ",")),
-                                        pieces.apply(elements.get(i))));
+        Stream<Piece> all = IntStream.range(0, elements.size())
+                .boxed()
+                .flatMap(i -> Stream.concat(Stream.of(ascii(i == 0 ? "[" : ",")), pieces.apply(elements.get(i))));
         return Stream.concat(all, Stream.of(ascii("]")));
     }
 

@@ -31,10 +31,9 @@ final class ConsensusFailure {
     }
 
     private static void log(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                        ? wrapped.getCause()
-                        : failure;
+        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
+                ? wrapped.getCause()
+                : failure;
         switch (cause) {
             case NotCommittedException e -> LOG.debug("not committed: {}", e.getMessage());
             case CommitUnknownException e -> LOG.debug("outcome unknown: {}", e.getMessage());

@@ -21,13 +21,10 @@ interface Document {
             exchange.answer(200, ContentType.JSON, chunk.toBuffer());
             return;
         }
-        exchange.answerLong(
-                ContentType.JSON,
-                chunk.toBuffer(),
-                () -> {
-                    chunk.truncate(0);
-                    boolean isLast = writeTo(chunk, chunkBytes);
-                    return new ServerExchange.Piece(chunk.toBuffer(), isLast);
-                });
+        exchange.answerLong(ContentType.JSON, chunk.toBuffer(), () -> {
+            chunk.truncate(0);
+            boolean isLast = writeTo(chunk, chunkBytes);
+            return new ServerExchange.Piece(chunk.toBuffer(), isLast);
+        });
     }
 }

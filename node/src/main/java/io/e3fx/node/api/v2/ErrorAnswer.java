@@ -12,7 +12,8 @@ final class ErrorAnswer {
     /** Answers with it; its index is in the headers too. */
     static void send(ServerExchange exchange, StoreError error) {
         V2Headers.nameIndex(exchange, error.etcdIndex());
-        exchange.answer(status(error.code()), ContentType.JSON, KeyJson.error(error).toBuffer());
+        exchange.answer(
+                status(error.code()), ContentType.JSON, KeyJson.error(error).toBuffer());
     }
 
     private static int status(V2ErrorCode code) {
@@ -31,8 +32,7 @@ final class ErrorAnswer {
                     INVALID_FORM,
                     VALUE_ON_REFRESH,
                     TTL_REQUIRED_ON_REFRESH,
-                    EVENT_INDEX_CLEARED ->
-                    400;
+                    EVENT_INDEX_CLEARED -> 400;
         };
     }
 }

@@ -171,9 +171,7 @@ final class JsonBytes {
     private void ensureRoom(int more) {
         if (more > bytes.length - length) {
             int wanted = Math.addExact(length, more);
-            bytes =
-                    Arrays.copyOf(
-                            bytes, Math.max(wanted, (int) Math.min(2L * bytes.length, 1 << 30)));
+            bytes = Arrays.copyOf(bytes, Math.max(wanted, (int) Math.min(2L * bytes.length, 1 << 30)));
         }
     }
 }

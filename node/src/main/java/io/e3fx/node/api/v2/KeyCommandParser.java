@@ -24,8 +24,7 @@ final class KeyCommandParser {
         }
         Optional<V2Condition> condition = parameters.condition();
         if (condition.isPresent()) {
-            return new KeyCommand.CompareAndSwap(
-                    key, condition.get(), fileContent(parameters), expiry);
+            return new KeyCommand.CompareAndSwap(key, condition.get(), fileContent(parameters), expiry);
         }
         return prevExist.isPresent()
                 ? new KeyCommand.Update(key, fileContent(parameters), expiry)
@@ -33,8 +32,7 @@ final class KeyCommandParser {
     }
 
     static KeyCommand post(KeyPath directory, KeyParameters parameters, Instant now) {
-        return new KeyCommand.CreateInOrder(
-                directory, content(parameters), expiry(parameters, now));
+        return new KeyCommand.CreateInOrder(directory, content(parameters), expiry(parameters, now));
     }
 
     static KeyCommand delete(KeyPath key, KeyParameters parameters) {
@@ -48,9 +46,7 @@ final class KeyCommandParser {
     }
 
     private static Content settingContent(KeyParameters parameters) {
-        return parameters.isDir() && parameters.isRefresh()
-                ? new Content.FolderInPlace()
-                : content(parameters);
+        return parameters.isDir() && parameters.isRefresh() ? new Content.FolderInPlace() : content(parameters);
     }
 
     private static Content content(KeyParameters parameters) {

@@ -38,7 +38,8 @@ final class KeyJson {
 
     static JsonBytes event(V2Event event) {
         int size = FIELDS + 2 * event.node().key().textLength() + valueLength(event.node());
-        JsonBytes json = new JsonBytes(size + event.prevNode().map(KeyJson::valueLength).orElse(0));
+        JsonBytes json =
+                new JsonBytes(size + event.prevNode().map(KeyJson::valueLength).orElse(0));
         json.raw(ACTION).raw(ascii(event.action().word())).raw(NODE);
         image(json, event.node());
         event.prevNode().ifPresent(prevNode -> image(json.raw(PREV_NODE), prevNode));

@@ -31,8 +31,7 @@ final class KeyParameters {
      *
      * @throws MalformedRequestException for the first problem
      */
-    static KeyParameters parse(byte[] body, byte[] query, String method)
-            throws MalformedRequestException {
+    static KeyParameters parse(byte[] body, byte[] query, String method) throws MalformedRequestException {
         RequestParameters form;
         try {
             form = RequestParameters.parse(body, query);
@@ -56,8 +55,7 @@ final class KeyParameters {
         }
         prevValue = first(form, "prevValue");
         if (prevValue.isPresent() && prevValue.get().isEmpty()) {
-            throw new MalformedRequestException(
-                    V2ErrorCode.PREV_VALUE_REQUIRED, "\"prevValue\" cannot be empty");
+            throw new MalformedRequestException(V2ErrorCode.PREV_VALUE_REQUIRED, "\"prevValue\" cannot be empty");
         }
         noValueOnSuccess = flag(form, "noValueOnSuccess");
         ttlSeconds = ttl(form);
@@ -71,12 +69,10 @@ final class KeyParameters {
 
     private void checkRefresh() throws MalformedRequestException {
         if (!value.isEmpty()) {
-            throw new MalformedRequestException(
-                    V2ErrorCode.VALUE_ON_REFRESH, "A value was provided on a refresh");
+            throw new MalformedRequestException(V2ErrorCode.VALUE_ON_REFRESH, "A value was provided on a refresh");
         }
         if (ttlSeconds.isEmpty()) {
-            throw new MalformedRequestException(
-                    V2ErrorCode.TTL_REQUIRED_ON_REFRESH, "No TTL value set");
+            throw new MalformedRequestException(V2ErrorCode.TTL_REQUIRED_ON_REFRESH, "No TTL value set");
         }
     }
 
@@ -137,16 +133,14 @@ final class KeyParameters {
         return form.first(name).map(Bytes::owning);
     }
 
-    private static long index(RequestParameters form, String name)
-            throws MalformedRequestException {
+    private static long index(RequestParameters form, String name) throws MalformedRequestException {
         Optional<Bytes> text = first(form, name);
         if (text.isEmpty()) {
             return 0;
         }
         return unsigned(text.get())
-                .orElseThrow(() ->
-                        new MalformedRequestException(
-                                V2ErrorCode.INDEX_NOT_A_NUMBER, invalidValueFor(name)));
+                .orElseThrow(
+                        () -> new MalformedRequestException(V2ErrorCode.INDEX_NOT_A_NUMBER, invalidValueFor(name)));
     }
 
     private static OptionalLong ttl(RequestParameters form) throws MalformedRequestException {
@@ -156,19 +150,17 @@ final class KeyParameters {
         }
         OptionalLong ttl = unsigned(text);
         if (ttl.isEmpty()) {
-            throw new MalformedRequestException(
-                    V2ErrorCode.TTL_NOT_A_NUMBER, invalidValueFor("ttl"));
+            throw new MalformedRequestException(V2ErrorCode.TTL_NOT_A_NUMBER, invalidValueFor("ttl"));
         }
         return ttl;
     }
 
-    private static boolean flag(RequestParameters form, String name)
-            throws MalformedRequestException {
+    private static boolean flag(RequestParameters form, String name) throws MalformedRequestException {
         return optionalFlag(form, name, invalidValueFor(name)).orElse(false);
     }
 
-    private static Optional<Boolean> optionalFlag(
-            RequestParameters form, String name, String problem) throws MalformedRequestException {
+    private static Optional<Boolean> optionalFlag(RequestParameters form, String name, String problem)
+            throws MalformedRequestException {
         Optional<Bytes> text = first(form, name);
         if (text.isEmpty()) {
             return Optional.empty();

@@ -69,8 +69,7 @@ final class KeysEndpoint {
     private void handle(ServerExchange exchange, byte[] body) {
         KeyParameters parameters;
         try {
-            parameters =
-                    KeyParameters.parse(body, exchange.target().queryBytes(), exchange.method());
+            parameters = KeyParameters.parse(body, exchange.target().queryBytes(), exchange.method());
         } catch (MalformedRequestException e) {
             ErrorAnswer.send(exchange, e.error());
             return;
@@ -78,11 +77,7 @@ final class KeysEndpoint {
         if (context.access().isOpen()) {
             serve(exchange, parameters);
         } else {
-            context.access()
-                    .requireKey(
-                            exchange,
-                            keyAccess(exchange, parameters),
-                            () -> serve(exchange, parameters));
+            context.access().requireKey(exchange, keyAccess(exchange, parameters), () -> serve(exchange, parameters));
         }
     }
 
@@ -93,21 +88,16 @@ final class KeysEndpoint {
                     case "GET", "HEAD" -> AccessRequest.Kind.READ;
                     default -> AccessRequest.Kind.WRITE;
                 },
-                parameters.isRecursive()
-                        ? AccessRequest.Depth.RECURSIVE
-                        : AccessRequest.Depth.NODE);
+                parameters.isRecursive() ? AccessRequest.Depth.RECURSIVE : AccessRequest.Depth.NODE);
     }
 
     private void serve(ServerExchange exchange, KeyParameters parameters) {
         KeyPath key = key(exchange.target());
         Instant now = context.clock().instant();
         switch (exchange.method()) {
-            case "PUT" ->
-                    write(exchange, parameters, KeyCommandParser.put(key, parameters, now), now);
-            case "POST" ->
-                    write(exchange, parameters, KeyCommandParser.post(key, parameters, now), now);
-            case "DELETE" ->
-                    write(exchange, parameters, KeyCommandParser.delete(key, parameters), now);
+            case "PUT" -> write(exchange, parameters, KeyCommandParser.put(key, parameters, now), now);
+            case "POST" -> write(exchange, parameters, KeyCommandParser.post(key, parameters, now), now);
+            case "DELETE" -> write(exchange, parameters, KeyCommandParser.delete(key, parameters), now);
             case "GET" -> get(exchange, key, parameters);
             default -> read(exchange, key, parameters, context.consensus().applied());
         }
@@ -135,8 +125,7 @@ final class KeysEndpoint {
         }
     }
 
-    private void read(
-            ServerExchange exchange, KeyPath key, KeyParameters parameters, Applied applied) {
+    private void read(ServerExchange exchange, KeyPath key, KeyParameters parameters, Applied applied) {
         switch (applied.state().v2().store().get(key)) {
             case Lookup.Missing(var error) -> {
                 reads.missed(depth(parameters));
@@ -145,13 +134,13 @@ final class KeysEndpoint {
             case Lookup.Found(TreeNode node) -> {
                 reads.found(depth(parameters));
                 V2Headers.nameState(exchange, applied.state().v2().store().etcdIndex(), applied);
-                KeyListing listing =
-                        new KeyListing(
-                                key, node, parameters.isRecursive(), context.clock().instant());
-                int room =
-                        node instanceof TreeNode.File file ? file.value().length() : SMALL_LISTING;
+                KeyListing listing = new KeyListing(
+                        key, node, parameters.isRecursive(), context.clock().instant());
+                int room = node instanceof TreeNode.File file ? file.value().length() : SMALL_LISTING;
                 listing.answer(
-                        exchange, room + key.textLength() + 256, context.limits().chunkBytes());
+                        exchange,
+                        room + key.textLength() + 256,
+                        context.limits().chunkBytes());
             }
         }
     }
@@ -160,8 +149,7 @@ final class KeysEndpoint {
         return parameters.isRecursive() ? ReadCounts.Depth.TREE : ReadCounts.Depth.NODE;
     }
 
-    private void write(
-            ServerExchange exchange, KeyParameters parameters, KeyCommand command, Instant now) {
+    private void write(ServerExchange exchange, KeyParameters parameters, KeyCommand command, Instant now) {
         exchange.whenDone(
                 context.consensus().propose(new Command.OfKey(command, now)),
                 committed -> answerWrite(exchange, parameters, committed),
@@ -169,17 +157,14 @@ final class KeysEndpoint {
     }
 
     private static void answerWrite(
-            ServerExchange exchange,
-            KeyParameters parameters,
-            Consensus.Committed<KeyOutcome> committed) {
+            ServerExchange exchange, KeyParameters parameters, Consensus.Committed<KeyOutcome> committed) {
         switch (committed.outcome()) {
             case KeyOutcome.Refused(var error) -> ErrorAnswer.send(exchange, error);
             case KeyOutcome.Done(V2Event event) -> {
                 V2Headers.nameState(exchange, event.etcdIndex(), committed.applied());
-                JsonBytes json =
-                        parameters.isNoValueOnSuccess() && !event.isRemoval()
-                                ? KeyJson.actionOnly(event.action())
-                                : KeyJson.event(event);
+                JsonBytes json = parameters.isNoValueOnSuccess() && !event.isRemoval()
+                        ? KeyJson.actionOnly(event.action())
+                        : KeyJson.event(event);
                 exchange.answer(isCreation(event) ? 201 : 200, ContentType.JSON, json.toBuffer());
             }
         }

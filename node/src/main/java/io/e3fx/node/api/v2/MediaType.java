@@ -89,8 +89,7 @@ final class MediaType {
             if (next == '"') {
                 return;
             }
-            boolean isEscape =
-                    next == '\\' && at < text.length() && SEPARATORS.indexOf(text.charAt(at)) >= 0;
+            boolean isEscape = next == '\\' && at < text.length() && SEPARATORS.indexOf(text.charAt(at)) >= 0;
             at += isEscape ? 1 : 0;
         }
         throw malformed("mime: invalid media parameter");

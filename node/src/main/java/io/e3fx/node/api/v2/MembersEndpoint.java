@@ -39,10 +39,7 @@ final class MembersEndpoint {
     private final MembershipChanges changes;
     private final Predicate<ServerExchange> hasAdminToken;
 
-    MembersEndpoint(
-            EndpointContext context,
-            MembershipChanges changes,
-            Predicate<ServerExchange> hasAdminToken) {
+    MembersEndpoint(EndpointContext context, MembershipChanges changes, Predicate<ServerExchange> hasAdminToken) {
         this.context = context;
         this.changes = changes;
         this.hasAdminToken = hasAdminToken;
@@ -55,28 +52,14 @@ final class MembersEndpoint {
                 V2Headers.nameCluster(exchange, membership.clusterId());
                 get(exchange, membership);
             }
-            case "POST" ->
-                    asRoot(
-                            exchange,
-                            () -> withPeerUrls(exchange, peerUrls -> add(exchange, peerUrls)));
+            case "POST" -> asRoot(exchange, () -> withPeerUrls(exchange, peerUrls -> add(exchange, peerUrls)));
             case "PUT" ->
-                    asRoot(
-                            exchange,
-                            () ->
-                                    withMember(
-                                            exchange,
-                                            id ->
-                                                    withPeerUrls(
-                                                            exchange,
-                                                            peerUrls ->
-                                                                    move(exchange, id, peerUrls))));
+                asRoot(
+                        exchange,
+                        () -> withMember(
+                                exchange, id -> withPeerUrls(exchange, peerUrls -> move(exchange, id, peerUrls))));
             case "DELETE" ->
-                    asRoot(
-                            exchange,
-                            () ->
-                                    withMember(
-                                            exchange,
-                                            id -> exchange.afterBody(() -> remove(exchange, id))));
+                asRoot(exchange, () -> withMember(exchange, id -> exchange.afterBody(() -> remove(exchange, id))));
             default -> exchange.answerMethodNotAllowed(ALLOWED);
         }
     }
@@ -85,12 +68,11 @@ final class MembersEndpoint {
     void machines(ServerExchange exchange) {
         switch (exchange.method()) {
             case "GET", "HEAD" -> {
-                String urls =
-                        context.state().membership().members().stream()
-                                .flatMap(member -> member.clientUrls().stream())
-                                .map(MemberUrl::text)
-                                .sorted()
-                                .collect(Collectors.joining(", "));
+                String urls = context.state().membership().members().stream()
+                        .flatMap(member -> member.clientUrls().stream())
+                        .map(MemberUrl::text)
+                        .sorted()
+                        .collect(Collectors.joining(", "));
                 exchange.answerText(200, ContentType.TEXT, urls);
             }
             default -> exchange.answerMethodNotAllowed("GET,HEAD");
@@ -98,11 +80,10 @@ final class MembersEndpoint {
     }
 
     private void asRoot(ServerExchange exchange, Runnable granted) {
-        Runnable next =
-                () -> {
-                    V2Headers.nameCluster(exchange, context.clusterId());
-                    granted.run();
-                };
+        Runnable next = () -> {
+            V2Headers.nameCluster(exchange, context.clusterId());
+            granted.run();
+        };
         if (hasAdminToken.test(exchange)) {
             next.run();
         } else {
@@ -132,11 +113,7 @@ final class MembersEndpoint {
         request(
                 exchange,
                 new Command.AddMember(id, peerUrls, now),
-                () ->
-                        exchange.answer(
-                                201,
-                                ContentType.JSON,
-                                one(ClusterMember.unstarted(id, "", peerUrls))));
+                () -> exchange.answer(201, ContentType.JSON, one(ClusterMember.unstarted(id, "", peerUrls))));
     }
 
     private void move(ServerExchange exchange, MemberId id, List<MemberUrl> peerUrls) {
@@ -147,26 +124,20 @@ final class MembersEndpoint {
     }
 
     private void remove(ServerExchange exchange, MemberId id) {
-        request(
-                exchange,
-                new Command.RemoveMember(id, context.clock().instant()),
-                () -> exchange.answerEmpty(204));
+        request(exchange, new Command.RemoveMember(id, context.clock().instant()), () -> exchange.answerEmpty(204));
     }
 
     private void request(ServerExchange exchange, Command.OfMembers change, Runnable done) {
         exchange.whenDone(
                 changes.request(change),
-                refusal ->
-                        refusal.ifPresentOrElse(
-                                problem -> answerRefused(exchange, change, problem), done),
+                refusal -> refusal.ifPresentOrElse(problem -> answerRefused(exchange, change, problem), done),
                 failure -> {
                     LOG.warn("members not changed: {}", failure.toString());
                     exchange.answerMessage(500, SERVER_ERROR);
                 });
     }
 
-    private static void answerRefused(
-            ServerExchange exchange, Command.OfMembers change, Membership.Problem problem) {
+    private static void answerRefused(ServerExchange exchange, Command.OfMembers change, Membership.Problem problem) {
         switch (problem) {
             case ID_EXISTS -> exchange.answerMessage(409, "membership: ID exists");
             case PEER_URL_EXISTS -> exchange.answerMessage(409, "membership: peerURL exists");
@@ -179,7 +150,7 @@ final class MembersEndpoint {
                 }
             }
             case OTHER_DATA, LAST_MEMBER, TOO_MANY_LEARNERS, NO_LEARNER_IN_SYNC ->
-                    exchange.answerMessage(500, SERVER_ERROR);
+                exchange.answerMessage(500, SERVER_ERROR);
         }
     }
 
@@ -202,23 +173,20 @@ final class MembersEndpoint {
     private void withPeerUrls(ServerExchange exchange, Consumer<List<MemberUrl>> next) {
         String contentType = exchange.header("Content-Type").orElse("");
         int semicolon = contentType.indexOf(';');
-        String type =
-                semicolon < 0
-                        ? contentType
-                        : contentType.substring(0, semicolon).toLowerCase(Locale.ROOT).strip();
+        String type = semicolon < 0
+                ? contentType
+                : contentType.substring(0, semicolon).toLowerCase(Locale.ROOT).strip();
         if (!type.equals("application/json")) {
             exchange.answerMessage(415, "Bad Content-Type " + type + ", accept application/json");
             return;
         }
-        context.readJson(
-                exchange,
-                body -> {
-                    try {
-                        next.accept(PeerUrlsBody.read(body));
-                    } catch (PeerUrlsBody.MalformedException e) {
-                        exchange.answerMessage(400, e.text());
-                    }
-                });
+        context.readJson(exchange, body -> {
+            try {
+                next.accept(PeerUrlsBody.read(body));
+            } catch (PeerUrlsBody.MalformedException e) {
+                exchange.answerMessage(400, e.text());
+            }
+        });
     }
 
     private static ByteBuffer list(Membership membership) {

@@ -18,8 +18,7 @@ final class Passwords {
     private final VerifiedPasswords verified;
 
     /** Checks that are waited for, so that many requests of one user cost one. */
-    private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> underWay =
-            new ConcurrentHashMap<>();
+    private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> underWay = new ConcurrentHashMap<>();
 
     Passwords(V2Limits.Passwords limits) {
         bcrypt = new Bcrypt(limits.threads(), limits.waiting());
@@ -51,18 +50,16 @@ final class Passwords {
             return other;
         }
         var _ = result.whenComplete((_, _) -> underWay.remove(key));
-        var _ =
-                bcrypt.check(password, user.password().text())
-                        .whenComplete((right, failure) -> {
-                            if (failure != null) {
-                                result.completeExceptionally(failure);
-                                return;
-                            }
-                            if (right) {
-                                verified.add(auth, user, tag);
-                            }
-                            result.complete(right);
-                        });
+        var _ = bcrypt.check(password, user.password().text()).whenComplete((right, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+                return;
+            }
+            if (right) {
+                verified.add(auth, user, tag);
+            }
+            result.complete(right);
+        });
         return result;
     }
 }

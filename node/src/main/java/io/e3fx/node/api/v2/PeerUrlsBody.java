@@ -19,8 +19,7 @@ final class PeerUrlsBody {
     private static final String STRUCT = "struct { PeerURLs []string \"json:\\\"peerURLs\\\"\" }";
 
     /** A colon in the first segment, but no scheme before it: {@code 127.0.0.1:2380}. */
-    private static final Pattern WITHOUT_SCHEME =
-            Pattern.compile("(?s)(?![A-Za-z][A-Za-z0-9+.-]*:)[^:/?#]*:.*");
+    private static final Pattern WITHOUT_SCHEME = Pattern.compile("(?s)(?![A-Za-z][A-Za-z0-9+.-]*:)[^:/?#]*:.*");
 
     private final JsonParser json;
     private final List<String> urls = new ArrayList<>();
@@ -63,9 +62,7 @@ final class PeerUrlsBody {
             return Optional.empty();
         }
         String reason =
-                text.startsWith(":")
-                        ? "missing protocol scheme"
-                        : "first path segment in URL cannot contain colon";
+                text.startsWith(":") ? "missing protocol scheme" : "first path segment in URL cannot contain colon";
         return Optional.of("parse " + GoText.quoted(text) + ": " + reason);
     }
 
@@ -77,8 +74,7 @@ final class PeerUrlsBody {
             }
         } else if (first != JsonToken.VALUE_NULL) {
             throw new MalformedException(
-                    "json: cannot unmarshal %s into Go value of type %s"
-                            .formatted(kind(first), STRUCT));
+                    "json: cannot unmarshal %s into Go value of type %s".formatted(kind(first), STRUCT));
         }
         if (firstMismatch.isPresent()) {
             throw new MalformedException(firstMismatch.get());
@@ -116,10 +112,8 @@ final class PeerUrlsBody {
     private void mismatch(JsonToken value, String type) {
         json.skipChildren();
         if (firstMismatch.isEmpty()) {
-            firstMismatch =
-                    Optional.of(
-                            "json: cannot unmarshal %s into Go struct field .%s of type %s"
-                                    .formatted(kind(value), NAME, type));
+            firstMismatch = Optional.of(
+                    "json: cannot unmarshal %s into Go struct field .%s of type %s".formatted(kind(value), NAME, type));
         }
     }
 

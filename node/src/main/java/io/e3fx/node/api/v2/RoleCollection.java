@@ -53,8 +53,7 @@ final class RoleCollection implements AuthCollection {
         } else if (!request.permissions().isEmpty()) {
             exchange.answerMessage(400, "Role JSON contains both permissions and grant/revoke");
         } else {
-            changes.propose(
-                    exchange, new V2AuthChange.UpdateRole(name, request.grant(), request.revoke()));
+            changes.propose(exchange, new V2AuthChange.UpdateRole(name, request.grant(), request.revoke()));
         }
     }
 

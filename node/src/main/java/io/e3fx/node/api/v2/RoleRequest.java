@@ -16,10 +16,7 @@ import tools.jackson.core.JsonParser;
  * @param revoke patterns to take
  */
 record RoleRequest(
-        String name,
-        V2Permissions permissions,
-        Optional<V2Permissions> grant,
-        Optional<V2Permissions> revoke) {
+        String name, V2Permissions permissions, Optional<V2Permissions> grant, Optional<V2Permissions> revoke) {
 
     /** Reads it. */
     static RoleRequest read(byte[] body) throws GoJson.MismatchException {
@@ -31,8 +28,7 @@ record RoleRequest(
                         "permissions", draft.permissions,
                         "grant", draft.grant,
                         "revoke", draft.revoke));
-        return new RoleRequest(
-                draft.name, draft.permissions.value, draft.grant.ifGiven(), draft.revoke.ifGiven());
+        return new RoleRequest(draft.name, draft.permissions.value, draft.grant.ifGiven(), draft.revoke.ifGiven());
     }
 
     /** Whether a role is to be changed, not made. */
@@ -53,14 +49,11 @@ record RoleRequest(
 
     /** Reads {@code {"kv":{"read":[...],"write":[...]}}}, as often as it comes. */
     private static final class PermissionsDraft implements GoJson.Field {
-        private final GoJson.Field object =
-                GoJson.object(
-                        Map.of(
-                                "kv",
-                                GoJson.object(
-                                        Map.of(
-                                                "read", GoJson.texts(this::setRead),
-                                                "write", GoJson.texts(this::setWrite)))));
+        private final GoJson.Field object = GoJson.object(Map.of(
+                "kv",
+                GoJson.object(Map.of(
+                        "read", GoJson.texts(this::setRead),
+                        "write", GoJson.texts(this::setWrite)))));
         private V2Permissions value = V2Permissions.ABSENT;
         private boolean given;
 

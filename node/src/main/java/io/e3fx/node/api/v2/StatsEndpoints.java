@@ -132,9 +132,9 @@ final class StatsEndpoints {
             json.writeStringProperty("state", leadership.role().word());
             json.writeStringProperty("startTime", GoText.time(self.startedAt()));
             json.writeName("leaderInfo").writeStartObject();
-            json.writeStringProperty("leader", leadership.leader().map(MemberId::text).orElse(""));
             json.writeStringProperty(
-                    "uptime", GoText.duration(uptime.isNegative() ? Duration.ZERO : uptime));
+                    "leader", leadership.leader().map(MemberId::text).orElse(""));
+            json.writeStringProperty("uptime", GoText.duration(uptime.isNegative() ? Duration.ZERO : uptime));
             json.writeStringProperty("startTime", GoText.time(leadership.since()));
             json.writeEndObject();
             json.writeNumberProperty("recvAppendRequestCnt", reading.receivedAppends());

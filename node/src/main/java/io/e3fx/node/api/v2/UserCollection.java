@@ -36,12 +36,11 @@ final class UserCollection implements AuthCollection {
                     .findFirst()
                     .ifPresentOrElse(
                             missing -> RoleCollection.answerMissing(exchange, missing),
-                            () ->
-                                    AuthJson.userWithRoles(auth, user.get())
-                                            .answer(
-                                                    exchange,
-                                                    AuthEndpoint.SMALL_LISTING,
-                                                    context.limits().chunkBytes()));
+                            () -> AuthJson.userWithRoles(auth, user.get())
+                                    .answer(
+                                            exchange,
+                                            AuthEndpoint.SMALL_LISTING,
+                                            context.limits().chunkBytes()));
         }
     }
 
@@ -70,8 +69,7 @@ final class UserCollection implements AuthCollection {
 
     private static V2AuthChange change(UserRequest request, Optional<V2PasswordHash> password) {
         return request.isUpdate()
-                ? new V2AuthChange.UpdateUser(
-                        request.name(), password, request.grant(), request.revoke())
+                ? new V2AuthChange.UpdateUser(request.name(), password, request.grant(), request.revoke())
                 : new V2AuthChange.PutUser(request.name(), password, request.roles());
     }
 

@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param grant roles to give
  * @param revoke roles to take
  */
-record UserRequest(
-        String name, String password, TextList roles, List<String> grant, List<String> revoke) {
+record UserRequest(String name, String password, TextList roles, List<String> grant, List<String> revoke) {
 
     /** Reads it. */
     static UserRequest read(byte[] body) throws GoJson.MismatchException {

@@ -46,8 +46,7 @@ public final class V2Api implements Api {
         readiness = member.readiness();
         Passwords passwords = new Passwords(limits.passwords());
         access = new AccessControl(member.consensus(), passwords);
-        EndpointContext context =
-                new EndpointContext(member.consensus(), access, member.clock(), limits);
+        EndpointContext context = new EndpointContext(member.consensus(), access, member.clock(), limits);
         WatchStarter watches = new WatchStarter(hub, member.stats().metrics());
         keys = new KeysEndpoint(context, watches, member.stats().reads());
         members = new MembersEndpoint(context, changes, hasAdminToken);
@@ -113,8 +112,7 @@ public final class V2Api implements Api {
     }
 
     private static boolean isAtOrBelow(String prefix, String path) {
-        return path.startsWith(prefix)
-                && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/');
+        return path.startsWith(prefix) && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/');
     }
 
     /**

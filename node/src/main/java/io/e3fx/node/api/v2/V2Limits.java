@@ -11,15 +11,13 @@ import io.e3fx.node.api.http.RequestBody;
  * @param chunkBytes about how much of a long listing is rendered at a time
  * @param passwords hashing and checking
  */
-public record V2Limits(
-        RequestBody.Bounds form, RequestBody.Bounds json, int chunkBytes, Passwords passwords) {
+public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chunkBytes, Passwords passwords) {
     /** The limits of a member. */
-    public static final V2Limits DEFAULT =
-            new V2Limits(
-                    new RequestBody.Bounds(10 << 20, 64 << 20),
-                    new RequestBody.Bounds(1 << 20, 16 << 20),
-                    64 << 10,
-                    Passwords.onThisMachine());
+    public static final V2Limits DEFAULT = new V2Limits(
+            new RequestBody.Bounds(10 << 20, 64 << 20),
+            new RequestBody.Bounds(1 << 20, 16 << 20),
+            64 << 10,
+            Passwords.onThisMachine());
 
     /**
      * The limits of bcrypt: one hash keeps a processor busy for some 50 ms.

@@ -34,15 +34,14 @@ final class VerifiedPasswords {
         byte[] keyBytes = new byte[KEY_BYTES];
         random.nextBytes(keyBytes);
         key = new SecretKeySpec(keyBytes, ALGORITHM);
-        tags =
-                new LinkedHashMap<>(16, 0.75f, true) {
-                    private static final long serialVersionUID = 1L;
+        tags = new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1L;
 
-                    @Override
-                    protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
-                        return size() > most;
-                    }
-                };
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
+                return size() > most;
+            }
+        };
     }
 
     /** The keyed hash of a password and what it is compared with. */

@@ -17,8 +17,7 @@ interface WatchAnswer extends StreamingAnswer.Source {
             return switch (watcher.next()) {
                 case V2Watcher.Next.Told(V2Event event) -> Optional.of(line(event));
                 case V2Watcher.Next.Nothing() -> Optional.empty();
-                case V2Watcher.Next.Ended() ->
-                        Optional.of(new ServerExchange.Piece(ByteBuffer.allocate(0), true));
+                case V2Watcher.Next.Ended() -> Optional.of(new ServerExchange.Piece(ByteBuffer.allocate(0), true));
             };
         }
 

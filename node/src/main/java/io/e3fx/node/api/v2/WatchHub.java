@@ -46,8 +46,7 @@ public final class WatchHub implements StateListener {
      * @param wakeUp called when {@link V2Watcher#next} has something after it had {@link V2Watcher.Next.Nothing}, possibly before
      *     this method returns and possibly once too often; on the apply thread, so it must only schedule
      */
-    WatchRegistration register(
-            WatchScope scope, long waitIndex, V2Watcher.Span span, Runnable wakeUp) {
+    WatchRegistration register(WatchScope scope, long waitIndex, V2Watcher.Span span, Runnable wakeUp) {
         synchronized (lock) {
             long etcdIndex = history.etcdIndex();
             boolean inThePast = waitIndex != 0 && Long.compareUnsigned(waitIndex, etcdIndex) <= 0;
@@ -71,9 +70,8 @@ public final class WatchHub implements StateListener {
     }
 
     private StoreError outdated(long waitIndex, long etcdIndex) {
-        String cause =
-                "the requested history has been cleared [%d/%s]"
-                        .formatted(history.oldestIndex(), Long.toUnsignedString(waitIndex));
+        String cause = "the requested history has been cleared [%d/%s]"
+                .formatted(history.oldestIndex(), Long.toUnsignedString(waitIndex));
         return new StoreError(V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of(cause), etcdIndex);
     }
 
@@ -110,19 +108,17 @@ public final class WatchHub implements StateListener {
         }
         V2Event event = change.event();
         List<V2Watcher> gone = new ArrayList<>();
-        tree.forEachTold(
-                change,
-                watcher -> {
-                    if (watcher.wantsFrom(event.etcdIndex())) {
-                        // A watcher counts as behind if it was so before this entry; in the middle
-                        // of it no watcher can read.
-                        boolean isFirst = told.add(watcher);
-                        int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
-                        if (watcher.offer(event, capacity)) {
-                            gone.add(watcher);
-                        }
-                    }
-                });
+        tree.forEachTold(change, watcher -> {
+            if (watcher.wantsFrom(event.etcdIndex())) {
+                // A watcher counts as behind if it was so before this entry; in the middle
+                // of it no watcher can read.
+                boolean isFirst = told.add(watcher);
+                int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
+                if (watcher.offer(event, capacity)) {
+                    gone.add(watcher);
+                }
+            }
+        });
         gone.forEach(this::remove);
     }
 

@@ -21,18 +21,16 @@ final class WatchStarter {
     /** Begins one; {@code applied} is the state for the Raft headers, the hub itself says the etcdIndex. */
     void start(ServerExchange exchange, KeyPath key, KeyParameters parameters, Applied applied) {
         metrics.watchRequested();
-        WatchScope.Depth depth =
-                parameters.isRecursive() ? WatchScope.Depth.RECURSIVE : WatchScope.Depth.NODE;
+        WatchScope.Depth depth = parameters.isRecursive() ? WatchScope.Depth.RECURSIVE : WatchScope.Depth.NODE;
         V2Watcher.Span span = parameters.isStream() ? V2Watcher.Span.STREAM : V2Watcher.Span.ONCE;
         StreamingAnswer answer = exchange.openAnswer();
         WatchRegistration registration =
-                hub.register(
-                        new WatchScope(key, depth), parameters.waitIndex(), span, answer::wakeUp);
+                hub.register(new WatchScope(key, depth), parameters.waitIndex(), span, answer::wakeUp);
         switch (registration) {
             case WatchRegistration.Outdated(var error) -> ErrorAnswer.send(exchange, error);
             case WatchRegistration.Full() -> exchange.answerPage(503, "too many watchers");
             case WatchRegistration.Found(var event, long etcdIndex)
-                    when span == V2Watcher.Span.ONCE -> {
+            when span == V2Watcher.Span.ONCE -> {
                 V2Headers.nameState(exchange, etcdIndex, applied);
                 exchange.answer(200, ContentType.JSON, KeyJson.event(event).toBuffer());
             }

@@ -110,8 +110,7 @@ final class WatchTree {
     }
 
     /** Passes on the watches below a removed directory, hidden or not, whose key was there. */
-    private static void forEachTakenAway(
-            Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
+    private static void forEachTakenAway(Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
         Deque<Branch> open = new ArrayDeque<>(top.below.values());
         while (!open.isEmpty()) {
             Branch branch = open.pop();

@@ -39,12 +39,11 @@ final class Alarms {
     }
 
     private void answer(Call call, AlarmRequest request, Responder<AlarmResponse> responder) {
-        Optional<Alarm.Kind> kind =
-                switch (request.getAlarm()) {
-                    case NOSPACE -> Optional.of(Alarm.Kind.NOSPACE);
-                    case CORRUPT -> Optional.of(Alarm.Kind.CORRUPT);
-                    case NONE, UNRECOGNIZED -> Optional.empty();
-                };
+        Optional<Alarm.Kind> kind = switch (request.getAlarm()) {
+            case NOSPACE -> Optional.of(Alarm.Kind.NOSPACE);
+            case CORRUPT -> Optional.of(Alarm.Kind.CORRUPT);
+            case NONE, UNRECOGNIZED -> Optional.empty();
+        };
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
         } else {
@@ -59,10 +58,7 @@ final class Alarms {
     }
 
     private void change(
-            Call call,
-            AlarmRequest request,
-            Optional<Alarm.Kind> kind,
-            Responder<AlarmResponse> responder) {
+            Call call, AlarmRequest request, Optional<Alarm.Kind> kind, Responder<AlarmResponse> responder) {
         if (kind.isEmpty()) {
             // Without a kind nothing is armed or disarmed, and etcd lists no alarm then.
             list(call, responder, _ -> false);
@@ -70,17 +66,14 @@ final class Alarms {
         }
         long member = request.getMemberID();
         switch (request.getAction()) {
-            case ACTIVATE ->
-                    propose(call, new V3Request.Arm(new Alarm(member, kind.get())), responder);
+            case ACTIVATE -> propose(call, new V3Request.Arm(new Alarm(member, kind.get())), responder);
             case DEACTIVATE -> propose(call, new V3Request.Disarm(member, kind.get()), responder);
             case GET, UNRECOGNIZED -> list(call, responder, _ -> false);
         }
     }
 
-    private void propose(
-            Call call, V3Request<V3Response.Alarms> request, Responder<AlarmResponse> responder) {
-        context.propose(
-                call, request, responder, (changed, header) -> message(changed.alarms(), header));
+    private void propose(Call call, V3Request<V3Response.Alarms> request, Responder<AlarmResponse> responder) {
+        context.propose(call, request, responder, (changed, header) -> message(changed.alarms(), header));
     }
 
     private void list(Call call, Responder<AlarmResponse> responder, Predicate<Alarm> isAsked) {
@@ -89,13 +82,11 @@ final class Alarms {
                 ServiceContext.Consistency.LINEARIZABLE,
                 new RequiredPermission.AnyUser(),
                 responder,
-                applied ->
-                        responder.send(
-                                message(
-                                        applied.state().v3().spaceQuota().alarms().stream()
-                                                .filter(isAsked)
-                                                .toList(),
-                                        context.header(applied, applied.state().v3().revision()))));
+                applied -> responder.send(message(
+                        applied.state().v3().spaceQuota().alarms().stream()
+                                .filter(isAsked)
+                                .toList(),
+                        context.header(applied, applied.state().v3().revision()))));
     }
 
     private static AlarmResponse message(Collection<Alarm> alarms, ResponseHeader header) {
@@ -106,11 +97,13 @@ final class Alarms {
     }
 
     private static AlarmMember message(Alarm alarm) {
-        AlarmType type =
-                switch (alarm.kind()) {
-                    case NOSPACE -> AlarmType.NOSPACE;
-                    case CORRUPT -> AlarmType.CORRUPT;
-                };
-        return AlarmMember.newBuilder().setMemberID(alarm.member()).setAlarm(type).build();
+        AlarmType type = switch (alarm.kind()) {
+            case NOSPACE -> AlarmType.NOSPACE;
+            case CORRUPT -> AlarmType.CORRUPT;
+        };
+        return AlarmMember.newBuilder()
+                .setMemberID(alarm.member())
+                .setAlarm(type)
+                .build();
     }
 }

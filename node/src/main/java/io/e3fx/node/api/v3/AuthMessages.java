@@ -10,8 +10,7 @@ import java.util.Optional;
 /** Permissions as messages and back. */
 final class AuthMessages {
     /** The permission that etcd reports for the role root. */
-    private static final V3Permission OF_ROOT =
-            new V3Permission(V3Permission.Type.READWRITE, KeyRange.ALL);
+    private static final V3Permission OF_ROOT = new V3Permission(V3Permission.Type.READWRITE, KeyRange.ALL);
 
     private AuthMessages() {}
 
@@ -24,8 +23,7 @@ final class AuthMessages {
                 : switch (message.getPermType()) {
                     case READ -> Optional.of(new V3Permission(V3Permission.Type.READ, keys));
                     case WRITE -> Optional.of(new V3Permission(V3Permission.Type.WRITE, keys));
-                    case READWRITE ->
-                            Optional.of(new V3Permission(V3Permission.Type.READWRITE, keys));
+                    case READWRITE -> Optional.of(new V3Permission(V3Permission.Type.READWRITE, keys));
                     case UNRECOGNIZED -> Optional.empty();
                 };
     }
@@ -39,12 +37,11 @@ final class AuthMessages {
     }
 
     private static io.e3fx.messages.Permission message(V3Permission permission) {
-        io.e3fx.messages.Permission.Type type =
-                switch (permission.type()) {
-                    case READ -> io.e3fx.messages.Permission.Type.READ;
-                    case WRITE -> io.e3fx.messages.Permission.Type.WRITE;
-                    case READWRITE -> io.e3fx.messages.Permission.Type.READWRITE;
-                };
+        io.e3fx.messages.Permission.Type type = switch (permission.type()) {
+            case READ -> io.e3fx.messages.Permission.Type.READ;
+            case WRITE -> io.e3fx.messages.Permission.Type.WRITE;
+            case READWRITE -> io.e3fx.messages.Permission.Type.READWRITE;
+        };
         return io.e3fx.messages.Permission.newBuilder()
                 .setPermType(type)
                 .setKey(KvMessages.message(permission.keys().key()))

@@ -59,7 +59,9 @@ final class AuthService {
     }
 
     List<Rpc<?, ?>> methods() {
-        return Stream.of(ofTheSwitch(), ofUsers(), ofRoles()).flatMap(List::stream).toList();
+        return Stream.of(ofTheSwitch(), ofUsers(), ofRoles())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Rpc<?, ?>> ofTheSwitch() {
@@ -69,18 +71,18 @@ final class AuthService {
                         "enable",
                         AuthEnableRequest.getDefaultInstance(),
                         _ -> new V3AuthChange.Enable(),
-                        header -> AuthEnableResponse.newBuilder().setHeader(header).build()),
+                        header -> AuthEnableResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
                 change(
                         "AuthDisable",
                         "disable",
                         AuthDisableRequest.getDefaultInstance(),
                         _ -> new V3AuthChange.Disable(),
-                        header -> AuthDisableResponse.newBuilder().setHeader(header).build()),
-                method(
-                        "AuthStatus",
-                        "status",
-                        AuthStatusRequest.getDefaultInstance(),
-                        this::status),
+                        header -> AuthDisableResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
+                method("AuthStatus", "status", AuthStatusRequest.getDefaultInstance(), this::status),
                 method(
                         "Authenticate",
                         "authenticate",
@@ -90,27 +92,17 @@ final class AuthService {
 
     private List<Rpc<?, ?>> ofUsers() {
         return List.of(
-                method(
-                        "UserAdd",
-                        "user/add",
-                        AuthUserAddRequest.getDefaultInstance(),
-                        passwords::addUser),
-                method(
-                        "UserGet",
-                        "user/get",
-                        AuthUserGetRequest.getDefaultInstance(),
-                        this::getUser),
-                method(
-                        "UserList",
-                        "user/list",
-                        AuthUserListRequest.getDefaultInstance(),
-                        this::listUsers),
+                method("UserAdd", "user/add", AuthUserAddRequest.getDefaultInstance(), passwords::addUser),
+                method("UserGet", "user/get", AuthUserGetRequest.getDefaultInstance(), this::getUser),
+                method("UserList", "user/list", AuthUserListRequest.getDefaultInstance(), this::listUsers),
                 change(
                         "UserDelete",
                         "user/delete",
                         AuthUserDeleteRequest.getDefaultInstance(),
                         request -> new V3AuthChange.DeleteUser(request.getName()),
-                        header -> AuthUserDeleteResponse.newBuilder().setHeader(header).build()),
+                        header -> AuthUserDeleteResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
                 method(
                         "UserChangePassword",
                         "user/changepw",
@@ -121,15 +113,17 @@ final class AuthService {
                         "user/grant",
                         AuthUserGrantRoleRequest.getDefaultInstance(),
                         request -> new V3AuthChange.GrantRole(request.getUser(), request.getRole()),
-                        header -> AuthUserGrantRoleResponse.newBuilder().setHeader(header).build()),
+                        header -> AuthUserGrantRoleResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
                 change(
                         "UserRevokeRole",
                         "user/revoke",
                         AuthUserRevokeRoleRequest.getDefaultInstance(),
-                        request ->
-                                new V3AuthChange.RevokeRole(request.getName(), request.getRole()),
-                        header ->
-                                AuthUserRevokeRoleResponse.newBuilder().setHeader(header).build()));
+                        request -> new V3AuthChange.RevokeRole(request.getName(), request.getRole()),
+                        header -> AuthUserRevokeRoleResponse.newBuilder()
+                                .setHeader(header)
+                                .build()));
     }
 
     private List<Rpc<?, ?>> ofRoles() {
@@ -139,23 +133,19 @@ final class AuthService {
                         "role/add",
                         AuthRoleAddRequest.getDefaultInstance(),
                         request -> new V3AuthChange.AddRole(request.getName()),
-                        header -> AuthRoleAddResponse.newBuilder().setHeader(header).build()),
-                method(
-                        "RoleGet",
-                        "role/get",
-                        AuthRoleGetRequest.getDefaultInstance(),
-                        this::getRole),
-                method(
-                        "RoleList",
-                        "role/list",
-                        AuthRoleListRequest.getDefaultInstance(),
-                        this::listRoles),
+                        header -> AuthRoleAddResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
+                method("RoleGet", "role/get", AuthRoleGetRequest.getDefaultInstance(), this::getRole),
+                method("RoleList", "role/list", AuthRoleListRequest.getDefaultInstance(), this::listRoles),
                 change(
                         "RoleDelete",
                         "role/delete",
                         AuthRoleDeleteRequest.getDefaultInstance(),
                         request -> new V3AuthChange.DeleteRole(request.getRole()),
-                        header -> AuthRoleDeleteResponse.newBuilder().setHeader(header).build()),
+                        header -> AuthRoleDeleteResponse.newBuilder()
+                                .setHeader(header)
+                                .build()),
                 method(
                         "RoleGrantPermission",
                         "role/grant",
@@ -165,14 +155,11 @@ final class AuthService {
                         "RoleRevokePermission",
                         "role/revoke",
                         AuthRoleRevokePermissionRequest.getDefaultInstance(),
-                        request ->
-                                new V3AuthChange.RevokePermission(
-                                        request.getRole(),
-                                        KvMessages.keys(request.getKey(), request.getRangeEnd())),
-                        header ->
-                                AuthRoleRevokePermissionResponse.newBuilder()
-                                        .setHeader(header)
-                                        .build()));
+                        request -> new V3AuthChange.RevokePermission(
+                                request.getRole(), KvMessages.keys(request.getKey(), request.getRangeEnd())),
+                        header -> AuthRoleRevokePermissionResponse.newBuilder()
+                                .setHeader(header)
+                                .build()));
     }
 
     private static <Q extends Message, R extends Message> Rpc<Q, R> method(
@@ -190,87 +177,71 @@ final class AuthService {
                 name,
                 gatewayName,
                 emptyRequest,
-                (call, request, responder) ->
-                        context.change(call, command.apply(request), responder, answer));
+                (call, request, responder) -> context.change(call, command.apply(request), responder, answer));
     }
 
-    private void status(
-            Call call, AuthStatusRequest request, Responder<AuthStatusResponse> responder) {
+    private void status(Call call, AuthStatusRequest request, Responder<AuthStatusResponse> responder) {
         read(
                 call,
                 new RequiredPermission.Root(),
                 responder,
-                (auth, header) ->
-                        responder.send(
-                                AuthStatusResponse.newBuilder()
-                                        .setHeader(header)
-                                        .setEnabled(auth.isEnabled())
-                                        .setAuthRevision(auth.revision())
-                                        .build()));
+                (auth, header) -> responder.send(AuthStatusResponse.newBuilder()
+                        .setHeader(header)
+                        .setEnabled(auth.isEnabled())
+                        .setAuthRevision(auth.revision())
+                        .build()));
     }
 
-    private void getUser(
-            Call call, AuthUserGetRequest request, Responder<AuthUserGetResponse> responder) {
+    private void getUser(Call call, AuthUserGetRequest request, Responder<AuthUserGetResponse> responder) {
         read(
                 call,
                 new RequiredPermission.Oneself(request.getName()),
                 responder,
-                (auth, header) ->
-                        answer(
-                                auth.user(request.getName())
-                                        .map(user ->
-                                                AuthUserGetResponse.newBuilder()
-                                                        .setHeader(header)
-                                                        .addAllRoles(user.roles())
-                                                        .build()),
-                                V3Refusal.USER_NOT_FOUND,
-                                responder));
+                (auth, header) -> answer(
+                        auth.user(request.getName())
+                                .map(user -> AuthUserGetResponse.newBuilder()
+                                        .setHeader(header)
+                                        .addAllRoles(user.roles())
+                                        .build()),
+                        V3Refusal.USER_NOT_FOUND,
+                        responder));
     }
 
-    private void listUsers(
-            Call call, AuthUserListRequest request, Responder<AuthUserListResponse> responder) {
+    private void listUsers(Call call, AuthUserListRequest request, Responder<AuthUserListResponse> responder) {
         read(
                 call,
                 new RequiredPermission.Root(),
                 responder,
-                (auth, header) ->
-                        responder.send(
-                                AuthUserListResponse.newBuilder()
-                                        .setHeader(header)
-                                        .addAllUsers(auth.users().keySet())
-                                        .build()));
+                (auth, header) -> responder.send(AuthUserListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllUsers(auth.users().keySet())
+                        .build()));
     }
 
-    private void getRole(
-            Call call, AuthRoleGetRequest request, Responder<AuthRoleGetResponse> responder) {
+    private void getRole(Call call, AuthRoleGetRequest request, Responder<AuthRoleGetResponse> responder) {
         read(
                 call,
                 new RequiredPermission.HasRole(request.getRole()),
                 responder,
-                (auth, header) ->
-                        answer(
-                                auth.role(request.getRole())
-                                        .map(role ->
-                                                AuthRoleGetResponse.newBuilder()
-                                                        .setHeader(header)
-                                                        .addAllPerm(AuthMessages.permissions(role))
-                                                        .build()),
-                                V3Refusal.ROLE_NOT_FOUND,
-                                responder));
+                (auth, header) -> answer(
+                        auth.role(request.getRole())
+                                .map(role -> AuthRoleGetResponse.newBuilder()
+                                        .setHeader(header)
+                                        .addAllPerm(AuthMessages.permissions(role))
+                                        .build()),
+                        V3Refusal.ROLE_NOT_FOUND,
+                        responder));
     }
 
-    private void listRoles(
-            Call call, AuthRoleListRequest request, Responder<AuthRoleListResponse> responder) {
+    private void listRoles(Call call, AuthRoleListRequest request, Responder<AuthRoleListResponse> responder) {
         read(
                 call,
                 new RequiredPermission.Root(),
                 responder,
-                (auth, header) ->
-                        responder.send(
-                                AuthRoleListResponse.newBuilder()
-                                        .setHeader(header)
-                                        .addAllRoles(auth.roles().keySet())
-                                        .build()));
+                (auth, header) -> responder.send(AuthRoleListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllRoles(auth.roles().keySet())
+                        .build()));
     }
 
     private static <M> void answer(Optional<M> found, V3Refusal otherwise, Responder<M> responder) {
@@ -287,28 +258,22 @@ final class AuthService {
                 ServiceContext.Consistency.LINEARIZABLE,
                 required,
                 responder,
-                applied ->
-                        reader.accept(
-                                applied.state().v3Auth(),
-                                context.header(applied, applied.state().v3().revision())));
+                applied -> reader.accept(
+                        applied.state().v3Auth(),
+                        context.header(applied, applied.state().v3().revision())));
     }
 
     private void grantPermission(
-            Call call,
-            AuthRoleGrantPermissionRequest request,
-            Responder<AuthRoleGrantPermissionResponse> responder) {
+            Call call, AuthRoleGrantPermissionRequest request, Responder<AuthRoleGrantPermissionResponse> responder) {
         AuthMessages.permission(request)
                 .ifPresentOrElse(
-                        permission ->
-                                context.change(
-                                        call,
-                                        new V3AuthChange.GrantPermission(
-                                                request.getName(), permission),
-                                        responder,
-                                        header ->
-                                                AuthRoleGrantPermissionResponse.newBuilder()
-                                                        .setHeader(header)
-                                                        .build()),
+                        permission -> context.change(
+                                call,
+                                new V3AuthChange.GrantPermission(request.getName(), permission),
+                                responder,
+                                header -> AuthRoleGrantPermissionResponse.newBuilder()
+                                        .setHeader(header)
+                                        .build()),
                         () -> responder.refuse(Statuses.of(V3Refusal.PERMISSION_NOT_GIVEN)));
     }
 }

@@ -23,15 +23,14 @@ final class AuthTokens {
     private static final int MOST = 10_000;
 
     /** The logins by the part of their token before the dot, the least recently used first; guarded by this. */
-    private final Map<String, Login> logins =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1L;
+    private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Login> eldest) {
-                    return size() > MOST;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Login> eldest) {
+            return size() > MOST;
+        }
+    };
 
     /** All tokens up to this place in the log are here. */
     private volatile long raftIndex;

@@ -22,10 +22,9 @@ record Callers(AuthTokens tokens, InstantSource clock) {
         return token.isPresent()
                 ? tokens.user(token.get(), auth, clock.instant())
                         .map(user -> new Caller.User(user.name(), auth.revision()))
-                : Optional.of(
-                        call.certifiedUser()
-                                .<Caller>map(name -> new Caller.User(name, auth.revision()))
-                                .orElseGet(Caller.Nobody::new));
+                : Optional.of(call.certifiedUser()
+                        .<Caller>map(name -> new Caller.User(name, auth.revision()))
+                        .orElseGet(Caller.Nobody::new));
     }
 
     /** Whether this member cannot know the caller yet, because the token is newer than what it has applied. */

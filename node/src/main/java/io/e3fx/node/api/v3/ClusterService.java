@@ -36,10 +36,8 @@ import java.util.function.Function;
 final class ClusterService {
     private static final String SERVICE = "/etcdserverpb.Cluster/";
     private static final CallStatus BAD_URLS =
-            new CallStatus(
-                    StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
-    private static final CallStatus NOT_FOUND =
-            new CallStatus(StatusCode.NOT_FOUND, "etcdserver: member not found");
+            new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
+    private static final CallStatus NOT_FOUND = new CallStatus(StatusCode.NOT_FOUND, "etcdserver: member not found");
 
     private final ServiceContext context;
     private final MembershipChanges changes;
@@ -78,8 +76,7 @@ final class ClusterService {
                         this::promote));
     }
 
-    private void list(
-            Call call, MemberListRequest request, Responder<MemberListResponse> responder) {
+    private void list(Call call, MemberListRequest request, Responder<MemberListResponse> responder) {
         context.read(
                 call,
                 request.getLinearizable()
@@ -87,12 +84,10 @@ final class ClusterService {
                         : ServiceContext.Consistency.SERIALIZABLE,
                 new RequiredPermission.AnyUser(),
                 responder,
-                applied ->
-                        responder.send(
-                                MemberListResponse.newBuilder()
-                                        .setHeader(header(applied))
-                                        .addAllMembers(members(applied))
-                                        .build()));
+                applied -> responder.send(MemberListResponse.newBuilder()
+                        .setHeader(header(applied))
+                        .addAllMembers(members(applied))
+                        .build()));
     }
 
     private void add(Call call, MemberAddRequest request, Responder<MemberAddResponse> responder) {
@@ -109,33 +104,27 @@ final class ClusterService {
                         ? new Command.AddLearner(id, peerUrls.get(), now)
                         : new Command.AddMember(id, peerUrls.get(), now),
                 responder,
-                applied ->
-                        MemberAddResponse.newBuilder()
-                                .setHeader(header(applied))
-                                .setMember(
-                                        message(ClusterMember.unstarted(id, "", peerUrls.get()))
-                                                .toBuilder()
-                                                .setIsLearner(request.getIsLearner()))
-                                .addAllMembers(members(applied))
-                                .build());
+                applied -> MemberAddResponse.newBuilder()
+                        .setHeader(header(applied))
+                        .setMember(message(ClusterMember.unstarted(id, "", peerUrls.get())).toBuilder()
+                                .setIsLearner(request.getIsLearner()))
+                        .addAllMembers(members(applied))
+                        .build());
     }
 
-    private void remove(
-            Call call, MemberRemoveRequest request, Responder<MemberRemoveResponse> responder) {
+    private void remove(Call call, MemberRemoveRequest request, Responder<MemberRemoveResponse> responder) {
         change(
                 call,
                 new Command.RemoveMember(
                         new MemberId(request.getID()), context.member().clock().instant()),
                 responder,
-                applied ->
-                        MemberRemoveResponse.newBuilder()
-                                .setHeader(header(applied))
-                                .addAllMembers(members(applied))
-                                .build());
+                applied -> MemberRemoveResponse.newBuilder()
+                        .setHeader(header(applied))
+                        .addAllMembers(members(applied))
+                        .build());
     }
 
-    private void update(
-            Call call, MemberUpdateRequest request, Responder<MemberUpdateResponse> responder) {
+    private void update(Call call, MemberUpdateRequest request, Responder<MemberUpdateResponse> responder) {
         Optional<List<MemberUrl>> peerUrls = urls(request.getPeerURLsList());
         if (peerUrls.isEmpty()) {
             responder.refuse(BAD_URLS);
@@ -148,44 +137,35 @@ final class ClusterService {
                         peerUrls.get(),
                         context.member().clock().instant()),
                 responder,
-                applied ->
-                        MemberUpdateResponse.newBuilder()
-                                .setHeader(header(applied))
-                                .addAllMembers(members(applied))
-                                .build());
+                applied -> MemberUpdateResponse.newBuilder()
+                        .setHeader(header(applied))
+                        .addAllMembers(members(applied))
+                        .build());
     }
 
-    private void promote(
-            Call call, MemberPromoteRequest request, Responder<MemberPromoteResponse> responder) {
+    private void promote(Call call, MemberPromoteRequest request, Responder<MemberPromoteResponse> responder) {
         change(
                 call,
                 new Command.PromoteMember(
                         new MemberId(request.getID()), context.member().clock().instant()),
                 responder,
-                applied ->
-                        MemberPromoteResponse.newBuilder()
-                                .setHeader(header(applied))
-                                .addAllMembers(members(applied))
-                                .build());
+                applied -> MemberPromoteResponse.newBuilder()
+                        .setHeader(header(applied))
+                        .addAllMembers(members(applied))
+                        .build());
     }
 
-    private <M> void change(
-            Call call,
-            Command.OfMembers change,
-            Responder<M> responder,
-            Function<Applied, M> answer) {
+    private <M> void change(Call call, Command.OfMembers change, Responder<M> responder, Function<Applied, M> answer) {
         context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
                 responder,
-                _ ->
-                        ServiceContext.whenDone(
-                                responder,
-                                changes.request(change),
-                                refusal ->
-                                        refusal.ifPresentOrElse(
-                                                problem -> responder.refuse(status(problem)),
-                                                () -> responder.send(answer.apply(now())))));
+                _ -> ServiceContext.whenDone(
+                        responder,
+                        changes.request(change),
+                        refusal -> refusal.ifPresentOrElse(
+                                problem -> responder.refuse(status(problem)),
+                                () -> responder.send(answer.apply(now())))));
     }
 
     private Applied now() {
@@ -198,10 +178,8 @@ final class ClusterService {
             case ID_EXISTS -> refused("member ID already exist");
             case PEER_URL_EXISTS -> refused("Peer URLs already exists");
             case TOO_MANY_LEARNERS -> refused("too many learner members in cluster");
-            case NO_LEARNER_IN_SYNC ->
-                    refused("can only promote a learner member which is in sync with leader");
-            case LAST_MEMBER, OTHER_DATA ->
-                    refused("re-configuration failed due to not enough started members");
+            case NO_LEARNER_IN_SYNC -> refused("can only promote a learner member which is in sync with leader");
+            case LAST_MEMBER, OTHER_DATA -> refused("re-configuration failed due to not enough started members");
         };
     }
 
@@ -211,12 +189,9 @@ final class ClusterService {
 
     /** The URLs; empty when there is none, or one that cannot be a member's. */
     private static Optional<List<MemberUrl>> urls(List<String> texts) {
-        boolean areGood =
-                !texts.isEmpty()
-                        && texts.stream().allMatch(text -> MemberUrl.problem(text).isEmpty());
-        return areGood
-                ? Optional.of(texts.stream().map(MemberUrl::new).toList())
-                : Optional.empty();
+        boolean areGood = !texts.isEmpty()
+                && texts.stream().allMatch(text -> MemberUrl.problem(text).isEmpty());
+        return areGood ? Optional.of(texts.stream().map(MemberUrl::new).toList()) : Optional.empty();
     }
 
     /** A header without a revision, as etcd's. */

@@ -25,8 +25,7 @@ import java.util.Set;
 /** etcd's service Election: the leader is the first key of a {@link LockQueue}, and its value what it proclaims. */
 final class ElectionService {
     private static final String SERVICE = "/v3electionpb.Election/";
-    private static final CallStatus NO_LEADER_GIVEN =
-            LockSteps.error("\"leader\" field must be provided");
+    private static final CallStatus NO_LEADER_GIVEN = LockSteps.error("\"leader\" field must be provided");
 
     private final LockWait.Waiting waiting;
 
@@ -55,9 +54,7 @@ final class ElectionService {
                         SERVICE + "Observe",
                         List.of("election/observe"),
                         LeaderRequest.getDefaultInstance(),
-                        (call, request) ->
-                                new ObserveStream(waiting, new LockQueue(request.getName()), call)
-                                        .begin()),
+                        (call, request) -> new ObserveStream(waiting, new LockQueue(request.getName()), call).begin()),
                 Rpc.<ResignRequest, ResignResponse>unary(
                         SERVICE + "Resign",
                         List.of("election/resign"),
@@ -70,32 +67,25 @@ final class ElectionService {
                         waiting,
                         new LockQueue(request.getName()),
                         call,
-                        (place, _) ->
-                                CampaignResponse.newBuilder()
-                                        .setHeader(place.joined())
-                                        .setLeader(
-                                                LeaderKey.newBuilder()
-                                                        .setName(request.getName())
-                                                        .setKey(KvMessages.message(place.key()))
-                                                        .setRev(place.createRevision())
-                                                        .setLease(place.lease()))
-                                        .build())
+                        (place, _) -> CampaignResponse.newBuilder()
+                                .setHeader(place.joined())
+                                .setLeader(LeaderKey.newBuilder()
+                                        .setName(request.getName())
+                                        .setKey(KvMessages.message(place.key()))
+                                        .setRev(place.createRevision())
+                                        .setLease(place.lease()))
+                                .build())
                 .join(request.getLease(), request.getValue());
     }
 
-    private void proclaim(
-            Call call, ProclaimRequest message, Responder<ProclaimResponse> responder) {
+    private void proclaim(Call call, ProclaimRequest message, Responder<ProclaimResponse> responder) {
         if (!message.hasLeader()) {
             responder.refuse(NO_LEADER_GIVEN);
             return;
         }
         LeaderKey leader = message.getLeader();
-        V3Request.Put put =
-                new V3Request.Put(
-                        KvMessages.bytes(leader.getKey()),
-                        KvMessages.bytes(message.getValue()),
-                        leader.getLease(),
-                        Set.of());
+        V3Request.Put put = new V3Request.Put(
+                KvMessages.bytes(leader.getKey()), KvMessages.bytes(message.getValue()), leader.getLease(), Set.of());
         waiting.steps()
                 .propose(
                         call,
@@ -103,8 +93,9 @@ final class ElectionService {
                         responder::refuse,
                         (done, header) -> {
                             if (done.succeeded()) {
-                                responder.send(
-                                        ProclaimResponse.newBuilder().setHeader(header).build());
+                                responder.send(ProclaimResponse.newBuilder()
+                                        .setHeader(header)
+                                        .build());
                             } else {
                                 responder.refuse(LockSteps.error("election: not leader"));
                             }
@@ -113,27 +104,18 @@ final class ElectionService {
 
     private void leader(Call call, LeaderRequest message, Responder<LeaderResponse> responder) {
         LockQueue queue = new LockQueue(message.getName());
-        waiting.steps()
-                .read(
-                        call,
-                        queue,
-                        responder::refuse,
-                        applied -> {
-                            V3Store store = applied.state().v3();
-                            Optional<KeyValue> first = queue.first(store);
-                            if (first.isEmpty()) {
-                                responder.refuse(LockSteps.error("election: no leader"));
-                                return;
-                            }
-                            responder.send(
-                                    LeaderResponse.newBuilder()
-                                            .setHeader(
-                                                    waiting.steps()
-                                                            .context()
-                                                            .header(applied, store.revision()))
-                                            .setKv(KvMessages.pair(first.get()))
-                                            .build());
-                        });
+        waiting.steps().read(call, queue, responder::refuse, applied -> {
+            V3Store store = applied.state().v3();
+            Optional<KeyValue> first = queue.first(store);
+            if (first.isEmpty()) {
+                responder.refuse(LockSteps.error("election: no leader"));
+                return;
+            }
+            responder.send(LeaderResponse.newBuilder()
+                    .setHeader(waiting.steps().context().header(applied, store.revision()))
+                    .setKv(KvMessages.pair(first.get()))
+                    .build());
+        });
     }
 
     /** Resigns. A caller that does not lead has nothing to resign from, which is no error (case election-resign-nothing). */
@@ -149,8 +131,7 @@ final class ElectionService {
                         call,
                         LockQueue.whileThere(key, message.getLeader().getRev(), deletion),
                         responder::refuse,
-                        (_, header) ->
-                                responder.send(
-                                        ResignResponse.newBuilder().setHeader(header).build()));
+                        (_, header) -> responder.send(
+                                ResignResponse.newBuilder().setHeader(header).build()));
     }
 }

@@ -35,12 +35,7 @@ final class EventReader {
      * @param catchesUp whether the answer may hold several revisions
      */
     record Question(
-            KeyRange keys,
-            List<FilterType> filters,
-            boolean withPrevKv,
-            long from,
-            long revision,
-            boolean catchesUp) {}
+            KeyRange keys, List<FilterType> filters, boolean withPrevKv, long from, long revision, boolean catchesUp) {}
 
     /**
      * What it gets.
@@ -82,8 +77,7 @@ final class EventReader {
             if (found instanceof LazyList) {
                 // A revision with many events is a response of its own.
                 return events.isEmpty()
-                        ? new Read(
-                                question, found, at, keyspace.nextChange(at + 1, question.keys()))
+                        ? new Read(question, found, at, keyspace.nextChange(at + 1, question.keys()))
                         : new Read(question, List.copyOf(events), newest, at);
             }
             events.addAll(found);
@@ -96,16 +90,9 @@ final class EventReader {
     }
 
     private static List<Event> events(Keyspace keyspace, long atRevision, Question question) {
-        Predicate<KeyValue> isWanted =
-                change ->
-                        question.keys().contains(change.key())
-                                && !question.filters()
-                                        .contains(
-                                                change.isDeletion()
-                                                        ? FilterType.NODELETE
-                                                        : FilterType.NOPUT);
+        Predicate<KeyValue> isWanted = change -> question.keys().contains(change.key())
+                && !question.filters().contains(change.isDeletion() ? FilterType.NODELETE : FilterType.NOPUT);
         return LazyList.map(
-                keyspace.events(atRevision, isWanted),
-                event -> KvMessages.event(event, question.withPrevKv()));
+                keyspace.events(atRevision, isWanted), event -> KvMessages.event(event, question.withPrevKv()));
     }
 }

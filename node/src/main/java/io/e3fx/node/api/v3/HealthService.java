@@ -23,9 +23,7 @@ final class HealthService {
                         SERVICE + "Check",
                         List.of(),
                         HealthCheckRequest.getDefaultInstance(),
-                        (Call _,
-                                HealthCheckRequest request,
-                                Responder<HealthCheckResponse> responder) ->
+                        (Call _, HealthCheckRequest request, Responder<HealthCheckResponse> responder) ->
                                 check(request, responder)),
                 Rpc.serverStreaming(
                         SERVICE + "Watch",
@@ -34,8 +32,7 @@ final class HealthService {
                         (Call _, HealthCheckRequest request) -> new Watch(status(request))));
     }
 
-    private static void check(
-            HealthCheckRequest request, Responder<HealthCheckResponse> responder) {
+    private static void check(HealthCheckRequest request, Responder<HealthCheckResponse> responder) {
         ServingStatus status = status(request);
         if (status == ServingStatus.SERVING) {
             responder.send(message(status));
@@ -45,9 +42,7 @@ final class HealthService {
     }
 
     private static ServingStatus status(HealthCheckRequest request) {
-        return request.getService().isEmpty()
-                ? ServingStatus.SERVING
-                : ServingStatus.SERVICE_UNKNOWN;
+        return request.getService().isEmpty() ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN;
     }
 
     private static HealthCheckResponse message(ServingStatus status) {

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client's stream of renewals: one request is answered after the other. */
 final class KeepAlive
-        implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>,
-                Responder<LeaseKeepAliveResponse> {
+        implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>, Responder<LeaseKeepAliveResponse> {
     private final ServiceContext context;
     private final LeaseTimes times;
     private final Call call;
@@ -39,8 +38,7 @@ final class KeepAlive
     @Override
     public void receive(LeaseKeepAliveRequest request) {
         isAsked = true;
-        RequiredPermission required =
-                new RequiredPermission.KeysOf(V3Permission.Type.WRITE, request.getID());
+        RequiredPermission required = new RequiredPermission.KeysOf(V3Permission.Type.WRITE, request.getID());
         ServiceContext.whenDone(
                 this,
                 context.refusal(call, required),
@@ -54,13 +52,11 @@ final class KeepAlive
         context.whenReady(
                 this,
                 () -> times.renew(request.getID()),
-                ttl ->
-                        send(
-                                LeaseKeepAliveResponse.newBuilder()
-                                        .setHeader(header)
-                                        .setID(request.getID())
-                                        .setTTL(ttl.map(Duration::toSeconds).orElse(0L))
-                                        .build()));
+                ttl -> send(LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(header)
+                        .setID(request.getID())
+                        .setTTL(ttl.map(Duration::toSeconds).orElse(0L))
+                        .build()));
     }
 
     @Override

@@ -28,27 +28,23 @@ final class KeyIndex<T> {
         size++;
         ByteString beginning = beginning(keys);
         byBeginning
-                .computeIfAbsent(
-                        beginning,
-                        added -> {
-                            beginnings[added.length()]++;
-                            return HashMap.newHashMap(1);
-                        })
+                .computeIfAbsent(beginning, added -> {
+                    beginnings[added.length()]++;
+                    return HashMap.newHashMap(1);
+                })
                 .put(reader, keys);
     }
 
     /** Takes back {@link #add}; a missing reader is no error. */
     void remove(KeyRange keys, T reader) {
-        byBeginning.computeIfPresent(
-                beginning(keys),
-                (beginning, readers) -> {
-                    size -= readers.remove(reader) == null ? 0 : 1;
-                    if (!readers.isEmpty()) {
-                        return readers;
-                    }
-                    beginnings[beginning.length()]--;
-                    return null;
-                });
+        byBeginning.computeIfPresent(beginning(keys), (beginning, readers) -> {
+            size -= readers.remove(reader) == null ? 0 : 1;
+            if (!readers.isEmpty()) {
+                return readers;
+            }
+            beginnings[beginning.length()]--;
+            return null;
+        });
     }
 
     int size() {
@@ -60,13 +56,11 @@ final class KeyIndex<T> {
         int longest = Math.min(key.length(), MAX_BEGINNING_BYTES);
         for (int length = 0; length <= longest; length++) {
             if (beginnings[length] > 0) {
-                byBeginning
-                        .getOrDefault(key.first(length), Map.of())
-                        .forEach((reader, keys) -> {
-                            if (keys.contains(key)) {
-                                consumer.accept(reader);
-                            }
-                        });
+                byBeginning.getOrDefault(key.first(length), Map.of()).forEach((reader, keys) -> {
+                    if (keys.contains(key)) {
+                        consumer.accept(reader);
+                    }
+                });
             }
         }
     }

@@ -35,12 +35,11 @@ final class KvMessages {
     private KvMessages() {}
 
     static V3Request.Range range(RangeRequest message) {
-        RevisionFilter filter =
-                new RevisionFilter(
-                        message.getMinModRevision(),
-                        message.getMaxModRevision(),
-                        message.getMinCreateRevision(),
-                        message.getMaxCreateRevision());
+        RevisionFilter filter = new RevisionFilter(
+                message.getMinModRevision(),
+                message.getMaxModRevision(),
+                message.getMinCreateRevision(),
+                message.getMaxCreateRevision());
         return new V3Request.Range(
                 keys(message.getKey(), message.getRangeEnd()),
                 message.getRevision(),
@@ -53,33 +52,29 @@ final class KvMessages {
     }
 
     static V3Request.Put put(PutRequest message) {
-        Set<Option> options =
-                options(
-                        message.getIgnoreValue(), Option.IGNORE_VALUE,
-                        message.getIgnoreLease(), Option.IGNORE_LEASE);
+        Set<Option> options = options(
+                message.getIgnoreValue(), Option.IGNORE_VALUE,
+                message.getIgnoreLease(), Option.IGNORE_LEASE);
         if (message.getPrevKv()) {
             options.add(Option.PREV_KV);
         }
-        return new V3Request.Put(
-                bytes(message.getKey()), bytes(message.getValue()), message.getLease(), options);
+        return new V3Request.Put(bytes(message.getKey()), bytes(message.getValue()), message.getLease(), options);
     }
 
     static V3Request.DeleteRange deleteRange(DeleteRangeRequest message) {
         return new V3Request.DeleteRange(
-                keys(message.getKey(), message.getRangeEnd()),
-                message.getPrevKv() ? Set.of(Option.PREV_KV) : Set.of());
+                keys(message.getKey(), message.getRangeEnd()), message.getPrevKv() ? Set.of(Option.PREV_KV) : Set.of());
     }
 
     /** Whether each operation is one, nested ones too. */
     static boolean isComplete(TxnRequest message) {
         return Stream.of(message.getSuccessList(), message.getFailureList())
                 .flatMap(List::stream)
-                .allMatch(op ->
-                        switch (op.getRequestCase()) {
-                            case REQUEST_NOT_SET -> false;
-                            case REQUEST_TXN -> isComplete(op.getRequestTxn());
-                            case REQUEST_RANGE, REQUEST_PUT, REQUEST_DELETE_RANGE -> true;
-                        });
+                .allMatch(op -> switch (op.getRequestCase()) {
+                    case REQUEST_NOT_SET -> false;
+                    case REQUEST_TXN -> isComplete(op.getRequestTxn());
+                    case REQUEST_RANGE, REQUEST_PUT, REQUEST_DELETE_RANGE -> true;
+                });
     }
 
     /** The transaction in a complete message. */
@@ -105,24 +100,22 @@ final class KvMessages {
     }
 
     private static Compare compare(io.e3fx.messages.Compare message) {
-        Compare.Result result =
-                switch (message.getResult()) {
-                    case EQUAL -> Compare.Result.EQUAL;
-                    case GREATER -> Compare.Result.GREATER;
-                    case LESS -> Compare.Result.LESS;
-                    case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
-                    case UNRECOGNIZED -> Compare.Result.UNKNOWN;
-                };
+        Compare.Result result = switch (message.getResult()) {
+            case EQUAL -> Compare.Result.EQUAL;
+            case GREATER -> Compare.Result.GREATER;
+            case LESS -> Compare.Result.LESS;
+            case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
+            case UNRECOGNIZED -> Compare.Result.UNKNOWN;
+        };
         // A number for another target is none: getters give 0 then.
-        Compare.Target target =
-                switch (message.getTarget()) {
-                    case VERSION -> new Compare.Version(message.getVersion());
-                    case CREATE -> new Compare.Create(message.getCreateRevision());
-                    case MOD -> new Compare.Mod(message.getModRevision());
-                    case VALUE -> new Compare.Value(bytes(message.getValue()));
-                    case LEASE -> new Compare.Lease(message.getLease());
-                    case UNRECOGNIZED -> new Compare.Unknown();
-                };
+        Compare.Target target = switch (message.getTarget()) {
+            case VERSION -> new Compare.Version(message.getVersion());
+            case CREATE -> new Compare.Create(message.getCreateRevision());
+            case MOD -> new Compare.Mod(message.getModRevision());
+            case VALUE -> new Compare.Value(bytes(message.getValue()));
+            case LEASE -> new Compare.Lease(message.getLease());
+            case UNRECOGNIZED -> new Compare.Unknown();
+        };
         return new Compare(keys(message.getKey(), message.getRangeEnd()), result, target);
     }
 
@@ -170,11 +163,10 @@ final class KvMessages {
 
     /** A {@link RangeResponse}; lazy if it has many key-value pairs. */
     static Message range(V3Response.Range response, ResponseHeader header) {
-        RangeResponse.Builder message =
-                RangeResponse.newBuilder()
-                        .setHeader(header)
-                        .setMore(response.more())
-                        .setCount(response.count());
+        RangeResponse.Builder message = RangeResponse.newBuilder()
+                .setHeader(header)
+                .setMore(response.more())
+                .setCount(response.count());
         List<KeyValue> kvs = LazyList.map(response.kvs(), KvMessages::pair);
         return kvs instanceof LazyList
                 ? new LazyMessage(message.build(), RangeResponse.KVS_FIELD_NUMBER, kvs)
@@ -199,8 +191,7 @@ final class KvMessages {
 
     /** A {@link TxnResponse}; lazy if its operations together have many key-value pairs. */
     static Message txn(V3Response.Txn response, ResponseHeader header) {
-        TxnResponse.Builder message =
-                TxnResponse.newBuilder().setHeader(header).setSucceeded(response.succeeded());
+        TxnResponse.Builder message = TxnResponse.newBuilder().setHeader(header).setSucceeded(response.succeeded());
         List<V3Response> parts = response.responses();
         if (pairCount(response) > LazyList.MAX_EAGER_SIZE) {
             return new LazyMessage(
@@ -217,7 +208,7 @@ final class KvMessages {
             case V3Response.Range range -> range.kvs().size();
             case V3Response.DeleteRange deleted -> deleted.prevKvs().size();
             case V3Response.Txn txn ->
-                    txn.responses().stream().mapToLong(KvMessages::pairCount).sum();
+                txn.responses().stream().mapToLong(KvMessages::pairCount).sum();
             case V3Response.Put _, V3Response.Alarms _, V3Response.Done _ -> 0;
         };
     }
@@ -227,19 +218,13 @@ final class KvMessages {
         ResponseHeader header =
                 ResponseHeader.newBuilder().setRevision(response.revision()).build();
         return switch (response) {
-            case V3Response.Range range ->
-                    part(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(range, header));
+            case V3Response.Range range -> part(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(range, header));
             case V3Response.Put put -> part(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(put, header));
             case V3Response.DeleteRange deleted ->
-                    part(
-                            ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER,
-                            deleteRange(deleted, header));
+                part(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleteRange(deleted, header));
             case V3Response.Txn txn ->
-                    part(
-                            ResponseOp.RESPONSE_TXN_FIELD_NUMBER,
-                            txn(txn, ResponseHeader.getDefaultInstance()));
-            case V3Response.Alarms _, V3Response.Done _ ->
-                    throw new IllegalStateException("no part of a transaction");
+                part(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(txn, ResponseHeader.getDefaultInstance()));
+            case V3Response.Alarms _, V3Response.Done _ -> throw new IllegalStateException("no part of a transaction");
         };
     }
 
@@ -248,7 +233,8 @@ final class KvMessages {
         return switch (response) {
             case RangeResponse range -> op.setResponseRange(range).build();
             case PutResponse put -> op.setResponsePut(put).build();
-            case DeleteRangeResponse deleted -> op.setResponseDeleteRange(deleted).build();
+            case DeleteRangeResponse deleted ->
+                op.setResponseDeleteRange(deleted).build();
             case TxnResponse txn -> op.setResponseTxn(txn).build();
             default -> new LazyMessage(op.build(), fieldNumber, List.of(response));
         };

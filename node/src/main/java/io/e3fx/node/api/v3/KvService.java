@@ -49,17 +49,9 @@ final class KvService {
                         "deleterange",
                         DeleteRangeRequest.getDefaultInstance(),
                         (call, request, responder) ->
-                                propose(
-                                        call,
-                                        KvMessages.deleteRange(request),
-                                        responder,
-                                        KvMessages::deleteRange)),
+                                propose(call, KvMessages.deleteRange(request), responder, KvMessages::deleteRange)),
                 unary("Txn", "txn", TxnRequest.getDefaultInstance(), this::txn),
-                unary(
-                        "Compact",
-                        "compaction",
-                        CompactionRequest.getDefaultInstance(),
-                        this::compact));
+                unary("Compact", "compaction", CompactionRequest.getDefaultInstance(), this::compact));
     }
 
     private static <Q extends Message, R extends Message> Rpc<Q, R> unary(
@@ -68,10 +60,7 @@ final class KvService {
     }
 
     private <R extends V3Response, M> void propose(
-            Call call,
-            V3Request<R> request,
-            Responder<M> responder,
-            ServiceContext.Answer<R, M> answer) {
+            Call call, V3Request<R> request, Responder<M> responder, ServiceContext.Answer<R, M> answer) {
         if (isWellFormed(request, responder)) {
             context.propose(call, request, responder, answer);
         }
@@ -103,11 +92,8 @@ final class KvService {
                 applied -> {
                     switch (applied.state().v3().range(request)) {
                         case V3Outcome.Answered<V3Response.Range>(var found) ->
-                                responder.send(
-                                        KvMessages.range(
-                                                found, context.header(applied, found.revision())));
-                        case V3Outcome.Refused<V3Response.Range>(var refusal) ->
-                                responder.refuse(Statuses.of(refusal));
+                            responder.send(KvMessages.range(found, context.header(applied, found.revision())));
+                        case V3Outcome.Refused<V3Response.Range>(var refusal) -> responder.refuse(Statuses.of(refusal));
                     }
                 });
     }
@@ -120,8 +106,7 @@ final class KvService {
         }
     }
 
-    private void compact(
-            Call call, CompactionRequest message, Responder<CompactionResponse> responder) {
+    private void compact(Call call, CompactionRequest message, Responder<CompactionResponse> responder) {
         context.propose(
                 call,
                 new V3Request.Compact(message.getRevision()),

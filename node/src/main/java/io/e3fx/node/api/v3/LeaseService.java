@@ -47,11 +47,7 @@ final class LeaseService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                unary(
-                        "Grant",
-                        List.of("lease/grant"),
-                        LeaseGrantRequest.getDefaultInstance(),
-                        this::grant),
+                unary("Grant", List.of("lease/grant"), LeaseGrantRequest.getDefaultInstance(), this::grant),
                 unary(
                         "Revoke",
                         List.of("lease/revoke", "kv/lease/revoke"),
@@ -79,20 +75,18 @@ final class LeaseService {
         return Rpc.unary(SERVICE + "Lease" + name, gatewayPaths, emptyRequest, method);
     }
 
-    private void grant(
-            Call call, LeaseGrantRequest message, Responder<LeaseGrantResponse> responder) {
+    private void grant(Call call, LeaseGrantRequest message, Responder<LeaseGrantResponse> responder) {
         long id = message.getID() == 0 ? newId() : message.getID();
         long ttlSeconds = Math.max(limits.leaseSeconds(), message.getTTL());
         context.propose(
                 call,
                 new V3Request.LeaseGrant(id, ttlSeconds),
                 responder,
-                (_, header) ->
-                        LeaseGrantResponse.newBuilder()
-                                .setHeader(header)
-                                .setID(id)
-                                .setTTL(ttlSeconds)
-                                .build());
+                (_, header) -> LeaseGrantResponse.newBuilder()
+                        .setHeader(header)
+                        .setID(id)
+                        .setTTL(ttlSeconds)
+                        .build());
     }
 
     /** A lease ID that no other member picks by chance. */
@@ -100,17 +94,16 @@ final class LeaseService {
         return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }
 
-    private void revoke(
-            Call call, LeaseRevokeRequest message, Responder<LeaseRevokeResponse> responder) {
+    private void revoke(Call call, LeaseRevokeRequest message, Responder<LeaseRevokeResponse> responder) {
         context.propose(
                 call,
                 new V3Request.LeaseRevoke(message.getID()),
                 responder,
-                (_, header) -> LeaseRevokeResponse.newBuilder().setHeader(header).build());
+                (_, header) ->
+                        LeaseRevokeResponse.newBuilder().setHeader(header).build());
     }
 
-    private void timeToLive(
-            Call call, LeaseTimeToLiveRequest message, Responder<Message> responder) {
+    private void timeToLive(Call call, LeaseTimeToLiveRequest message, Responder<Message> responder) {
         context.whenReady(
                 responder,
                 () -> times.left(message.getID()),
@@ -120,19 +113,16 @@ final class LeaseService {
                                 call,
                                 ServiceContext.Consistency.LINEARIZABLE,
                                 message.getKeys()
-                                        ? new RequiredPermission.KeysOf(
-                                                V3Permission.Type.READ, message.getID())
+                                        ? new RequiredPermission.KeysOf(V3Permission.Type.READ, message.getID())
                                         : new RequiredPermission.AnyUser(),
                                 responder,
                                 applied -> responder.send(answer(message, left, applied))));
     }
 
-    private Message answer(
-            LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
-        LeaseTimeToLiveResponse.Builder answer =
-                LeaseTimeToLiveResponse.newBuilder()
-                        .setHeader(context.header(applied, applied.state().v3().revision()))
-                        .setID(message.getID());
+    private Message answer(LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
+        LeaseTimeToLiveResponse.Builder answer = LeaseTimeToLiveResponse.newBuilder()
+                .setHeader(context.header(applied, applied.state().v3().revision()))
+                .setID(message.getID());
         V3Lease lease = applied.state().v3().leases().byId().get(message.getID());
         if (lease == null || left.isEmpty()) {
             return answer.setTTL(NO_LEASE).build();
@@ -155,21 +145,15 @@ final class LeaseService {
                 new RequiredPermission.EveryLease(),
                 responder,
                 applied -> {
-                    LeaseLeasesResponse.Builder answer =
-                            LeaseLeasesResponse.newBuilder()
-                                    .setHeader(
-                                            context.header(
-                                                    applied, applied.state().v3().revision()));
-                    List<LeaseStatus> leases =
-                            LazyList.map(
-                                    applied.state().v3().leases().byId().keySet(),
-                                    id -> LeaseStatus.newBuilder().setID(id).build());
+                    LeaseLeasesResponse.Builder answer = LeaseLeasesResponse.newBuilder()
+                            .setHeader(
+                                    context.header(applied, applied.state().v3().revision()));
+                    List<LeaseStatus> leases = LazyList.map(
+                            applied.state().v3().leases().byId().keySet(),
+                            id -> LeaseStatus.newBuilder().setID(id).build());
                     responder.send(
                             leases instanceof LazyList
-                                    ? new LazyMessage(
-                                            answer.build(),
-                                            LeaseLeasesResponse.LEASES_FIELD_NUMBER,
-                                            leases)
+                                    ? new LazyMessage(answer.build(), LeaseLeasesResponse.LEASES_FIELD_NUMBER, leases)
                                     : answer.addAllLeases(leases).build());
                 });
     }

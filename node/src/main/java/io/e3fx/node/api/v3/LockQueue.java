@@ -21,8 +21,7 @@ import java.util.Set;
  * @param name of the lock or election
  */
 record LockQueue(ByteString name) {
-    private static final Comparator<KeyValue> BY_AGE =
-            Comparator.comparingLong(KeyValue::createRevision);
+    private static final Comparator<KeyValue> BY_AGE = Comparator.comparingLong(KeyValue::createRevision);
 
     /** Puts the key of a lease at the end of the line, or gives it a new value where it is. */
     V3Request.Txn join(long lease, ByteString value) {
@@ -31,22 +30,15 @@ record LockQueue(ByteString name) {
         // As in etcd, a caller that may not see the line does not wait in it.
         V3Request.Range count = get(keys(), Option.COUNT_ONLY);
         Compare hasValue =
-                new Compare(
-                        KeyRange.of(key),
-                        Compare.Result.EQUAL,
-                        new Compare.Value(KvMessages.bytes(value)));
+                new Compare(KeyRange.of(key), Compare.Result.EQUAL, new Compare.Value(KvMessages.bytes(value)));
         return new V3Request.Txn(
                 List.of(created(key, 0)),
                 List.of(put, count),
-                List.of(
-                        get(KeyRange.of(key)),
-                        new V3Request.Txn(List.of(hasValue), List.of(), List.of(put)),
-                        count));
+                List.of(get(KeyRange.of(key)), new V3Request.Txn(List.of(hasValue), List.of(), List.of(put)), count));
     }
 
     /** Does something with a key if it still is the one with this create revision. */
-    static V3Request.Txn whileThere(
-            io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
+    static V3Request.Txn whileThere(io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
         return new V3Request.Txn(List.of(created(key, createRevision)), List.of(op), List.of());
     }
 

@@ -26,21 +26,15 @@ final class LockService {
                         "/v3lockpb.Lock/Lock",
                         List.of("lock/lock"),
                         LockRequest.getDefaultInstance(),
-                        (call, request) ->
-                                new LockWait<>(
-                                                waiting,
-                                                new LockQueue(request.getName()),
-                                                call,
-                                                (place, now) ->
-                                                        LockResponse.newBuilder()
-                                                                .setHeader(now)
-                                                                .setKey(
-                                                                        KvMessages.message(
-                                                                                place.key()))
-                                                                .build())
-                                        .join(
-                                                request.getLease(),
-                                                com.google.protobuf.ByteString.EMPTY)),
+                        (call, request) -> new LockWait<>(
+                                        waiting,
+                                        new LockQueue(request.getName()),
+                                        call,
+                                        (place, now) -> LockResponse.newBuilder()
+                                                .setHeader(now)
+                                                .setKey(KvMessages.message(place.key()))
+                                                .build())
+                                .join(request.getLease(), com.google.protobuf.ByteString.EMPTY)),
                 Rpc.<UnlockRequest, UnlockResponse>unary(
                         "/v3lockpb.Lock/Unlock",
                         List.of("lock/unlock"),
@@ -56,8 +50,7 @@ final class LockService {
                         call,
                         new V3Request.DeleteRange(key, Set.of()),
                         responder::refuse,
-                        (_, header) ->
-                                responder.send(
-                                        UnlockResponse.newBuilder().setHeader(header).build()));
+                        (_, header) -> responder.send(
+                                UnlockResponse.newBuilder().setHeader(header).build()));
     }
 }

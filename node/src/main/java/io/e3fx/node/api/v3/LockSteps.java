@@ -30,26 +30,20 @@ record LockSteps(ServiceContext context) {
 
     /** Has the cluster do something, and goes on with what came of it, maybe on the apply thread. */
     <R extends V3Response> void propose(
-            Call call,
-            V3Request<R> request,
-            Consumer<CallStatus> refused,
-            BiConsumer<? super R, ResponseHeader> next) {
+            Call call, V3Request<R> request, Consumer<CallStatus> refused, BiConsumer<? super R, ResponseHeader> next) {
         Responder<Runnable> step = new Step(refused);
         RequestCheck.refusal(request, MAX_TXN_OPS)
                 .ifPresentOrElse(
                         why -> step.refuse(Statuses.of(why)),
-                        () ->
-                                context.propose(
-                                        call,
-                                        request,
-                                        step,
-                                        (response, header) -> () -> next.accept(response, header)));
+                        () -> context.propose(
+                                call, request, step, (response, header) -> () -> next.accept(response, header)));
     }
 
     /** Takes back the work for a client that has gone. This is the member's own affair, and no client hears of the result. */
     void undo(V3Request<?> request) {
         ServedMember member = context.member();
-        var _ = member.consensus().propose(new Command.OfV3<>(request, member.clock().instant()));
+        var _ = member.consensus()
+                .propose(new Command.OfV3<>(request, member.clock().instant()));
     }
 
     /** Reads a state that has all that was answered before, if the caller may read the line. */

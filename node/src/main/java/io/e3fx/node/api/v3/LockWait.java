@@ -52,22 +52,14 @@ final class LockWait<M> implements AnswerStream<M> {
      * @param createRevision of the key
      * @param joined the header of when the key was put
      */
-    record Place(
-            long lease,
-            io.e3fx.node.v3.ByteString key,
-            long createRevision,
-            ResponseHeader joined) {}
+    record Place(long lease, io.e3fx.node.v3.ByteString key, long createRevision, ResponseHeader joined) {}
 
     /**
      * Takes no place before {@link #join}.
      *
      * @param answer made once the place is the first, with the header of that moment
      */
-    LockWait(
-            Waiting waiting,
-            LockQueue queue,
-            Call call,
-            BiFunction<Place, ResponseHeader, M> answer) {
+    LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> answer) {
         this.waiting = waiting;
         this.queue = queue;
         this.call = call;
@@ -101,26 +93,20 @@ final class LockWait<M> implements AnswerStream<M> {
     }
 
     private void put(long lease, ByteString value) {
-        waiting.steps()
-                .propose(
-                        call,
-                        queue.join(lease, value),
-                        this::refuse,
-                        (done, header) -> {
-                            long created =
-                                    done.succeeded()
-                                            ? done.revision()
-                                            : ((V3Response.Range) done.responses().getFirst())
-                                                    .kvs()
-                                                    .getFirst()
-                                                    .createRevision();
-                            place = new Place(lease, queue.key(lease), created, header);
-                            if (isOver) {
-                                leave();
-                            } else {
-                                call.wakeUp();
-                            }
-                        });
+        waiting.steps().propose(call, queue.join(lease, value), this::refuse, (done, header) -> {
+            long created = done.succeeded()
+                    ? done.revision()
+                    : ((V3Response.Range) done.responses().getFirst())
+                            .kvs()
+                            .getFirst()
+                            .createRevision();
+            place = new Place(lease, queue.key(lease), created, header);
+            if (isOver) {
+                leave();
+            } else {
+                call.wakeUp();
+            }
+        });
     }
 
     @Override
@@ -168,8 +154,7 @@ final class LockWait<M> implements AnswerStream<M> {
     private void leave() {
         Place mine = place;
         if (mine != null) {
-            V3Request.DeleteRange deletion =
-                    new V3Request.DeleteRange(KeyRange.of(mine.key()), Set.of());
+            V3Request.DeleteRange deletion = new V3Request.DeleteRange(KeyRange.of(mine.key()), Set.of());
             waiting.steps().undo(LockQueue.whileThere(mine.key(), mine.createRevision(), deletion));
         }
     }

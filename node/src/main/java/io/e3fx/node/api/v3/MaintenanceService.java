@@ -42,11 +42,10 @@ final class MaintenanceService {
     private static final long EMPTY_STORE_BYTES = 1024;
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
-    private static final CallStatus NO_DATABASE_FILE =
-            new CallStatus(
-                    StatusCode.UNIMPLEMENTED,
-                    "etcdserver: there is no database file to send: e3fx save keeps a local cluster in a file,"
-                            + " and etcdctl make-mirror copies the keys of any");
+    private static final CallStatus NO_DATABASE_FILE = new CallStatus(
+            StatusCode.UNIMPLEMENTED,
+            "etcdserver: there is no database file to send: e3fx save keeps a local cluster in a file,"
+                    + " and etcdctl make-mirror copies the keys of any");
     private static final CallStatus NOT_LEADER =
             new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: not leader");
     private static final CallStatus BAD_TRANSFEREE =
@@ -65,8 +64,7 @@ final class MaintenanceService {
                         SERVICE + "Status",
                         List.of("maintenance/status"),
                         StatusRequest.getDefaultInstance(),
-                        (Call call, StatusRequest _, Responder<StatusResponse> responder) ->
-                                status(call, responder)),
+                        (Call call, StatusRequest _, Responder<StatusResponse> responder) -> status(call, responder)),
                 Rpc.unary(
                         SERVICE + "Defragment",
                         List.of("maintenance/defragment"),
@@ -77,8 +75,7 @@ final class MaintenanceService {
                         SERVICE + "Hash",
                         List.of("maintenance/hash"),
                         HashRequest.getDefaultInstance(),
-                        (Call call, HashRequest _, Responder<HashResponse> responder) ->
-                                hash(call, responder)),
+                        (Call call, HashRequest _, Responder<HashResponse> responder) -> hash(call, responder)),
                 Rpc.unary(
                         SERVICE + "HashKV",
                         List.of("maintenance/hashkv"),
@@ -103,24 +100,19 @@ final class MaintenanceService {
 
     private void status(Call call, Responder<StatusResponse> responder) {
         context.read(
-                call,
-                ServiceContext.Consistency.SERIALIZABLE,
-                new RequiredPermission.AnyUser(),
-                responder,
-                applied -> {
+                call, ServiceContext.Consistency.SERIALIZABLE, new RequiredPermission.AnyUser(), responder, applied -> {
                     ServedMember member = context.member();
                     Leadership leadership = member.consensus().leadership();
                     long storeBytes = EMPTY_STORE_BYTES + applied.state().v3().bytes();
-                    StatusResponse.Builder message =
-                            StatusResponse.newBuilder()
-                                    .setHeader(header(applied))
-                                    .setVersion(ServedMember.ETCD_VERSION)
-                                    .setDbSize(storeBytes)
-                                    .setDbSizeInUse(storeBytes)
-                                    .setRaftIndex(
-                                            member.administration().details().log().committed())
-                                    .setRaftTerm(leadership.raftTerm())
-                                    .setRaftAppliedIndex(applied.raftIndex());
+                    StatusResponse.Builder message = StatusResponse.newBuilder()
+                            .setHeader(header(applied))
+                            .setVersion(ServedMember.ETCD_VERSION)
+                            .setDbSize(storeBytes)
+                            .setDbSizeInUse(storeBytes)
+                            .setRaftIndex(
+                                    member.administration().details().log().committed())
+                            .setRaftTerm(leadership.raftTerm())
+                            .setRaftAppliedIndex(applied.raftIndex());
                     leadership.leader().ifPresent(leader -> message.setLeader(leader.value()));
                     if (leadership.leader().isEmpty()) {
                         message.addErrors("etcdserver: no leader");
@@ -135,83 +127,65 @@ final class MaintenanceService {
     /** Answers when the space of compacted versions is free. etcd needs this call for that, this store does not. */
     private void defragment(Call call, Responder<DefragmentResponse> responder) {
         asClusterRoot(
-                call,
-                responder,
-                () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
+                call, responder, () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
     }
 
     private AnswerStream<SnapshotResponse> snapshot(Call call) {
         AtomicReference<AnswerStream.Next<SnapshotResponse>> next =
                 new AtomicReference<>(new AnswerStream.Next.Nothing<>());
-        Responder<CallStatus> end =
-                new Responder<>() {
-                    @Override
-                    public void send(CallStatus status) {
-                        next.set(new AnswerStream.Next.End<>(status));
-                        call.wakeUp();
-                    }
+        Responder<CallStatus> end = new Responder<>() {
+            @Override
+            public void send(CallStatus status) {
+                next.set(new AnswerStream.Next.End<>(status));
+                call.wakeUp();
+            }
 
-                    @Override
-                    public void refuse(CallStatus status) {
-                        send(status);
-                    }
-                };
+            @Override
+            public void refuse(CallStatus status) {
+                send(status);
+            }
+        };
         asClusterRoot(call, end, () -> end.send(NO_DATABASE_FILE));
         return next::get;
     }
 
-    private void downgrade(
-            Call call, DowngradeRequest request, Responder<DowngradeResponse> responder) {
+    private void downgrade(Call call, DowngradeRequest request, Responder<DowngradeResponse> responder) {
         context.readAsClusterRoot(
-                call,
-                ServiceContext.Consistency.SERIALIZABLE,
-                responder,
-                _ -> responder.refuse(refusal(request)));
+                call, ServiceContext.Consistency.SERIALIZABLE, responder, _ -> responder.refuse(refusal(request)));
     }
 
     private void hash(Call call, Responder<HashResponse> responder) {
         readAsRoot(
                 call,
                 responder,
-                applied ->
-                        answerHash(
-                                applied,
-                                applied.state().v3().revision(),
-                                responder,
-                                hash ->
-                                        HashResponse.newBuilder()
-                                                .setHeader(header(applied))
-                                                .setHash(hash)
-                                                .build()));
+                applied -> answerHash(
+                        applied,
+                        applied.state().v3().revision(),
+                        responder,
+                        hash -> HashResponse.newBuilder()
+                                .setHeader(header(applied))
+                                .setHash(hash)
+                                .build()));
     }
 
     private void hashKv(Call call, HashKVRequest request, Responder<HashKVResponse> responder) {
-        readAsRoot(
-                call,
-                responder,
-                applied -> {
-                    long now = applied.state().v3().revision();
-                    Optional<V3Refusal> refusal =
-                            applied.state().v3().refusal(request.getRevision());
-                    if (refusal.isPresent()) {
-                        responder.refuse(Statuses.of(refusal.get()));
-                        return;
-                    }
-                    answerHash(
-                            applied,
-                            request.getRevision() > 0 ? request.getRevision() : now,
-                            responder,
-                            hash ->
-                                    HashKVResponse.newBuilder()
-                                            .setHeader(header(applied))
-                                            .setHash(hash)
-                                            .setCompactRevision(
-                                                    applied.state()
-                                                            .v3()
-                                                            .keyspace()
-                                                            .compactedRevision())
-                                            .build());
-                });
+        readAsRoot(call, responder, applied -> {
+            long now = applied.state().v3().revision();
+            Optional<V3Refusal> refusal = applied.state().v3().refusal(request.getRevision());
+            if (refusal.isPresent()) {
+                responder.refuse(Statuses.of(refusal.get()));
+                return;
+            }
+            answerHash(
+                    applied,
+                    request.getRevision() > 0 ? request.getRevision() : now,
+                    responder,
+                    hash -> HashKVResponse.newBuilder()
+                            .setHeader(header(applied))
+                            .setHash(hash)
+                            .setCompactRevision(applied.state().v3().keyspace().compactedRevision())
+                            .build());
+        });
     }
 
     /** Continues for a caller with the role root; others hear so in words that etcd has only here (case auth-root-only). */
@@ -219,38 +193,30 @@ final class MaintenanceService {
         ServiceContext.whenDone(
                 responder,
                 context.refusal(call, new RequiredPermission.Root()),
-                refusal ->
-                        refusal.ifPresentOrElse(
-                                why -> responder.refuse(inOtherWords(why)),
-                                () -> reader.accept(context.member().consensus().applied())));
+                refusal -> refusal.ifPresentOrElse(
+                        why -> responder.refuse(inOtherWords(why)),
+                        () -> reader.accept(context.member().consensus().applied())));
     }
 
     /** Like {@link ServiceContext#readAsClusterRoot}, with the error messages of {@link #readAsRoot}. */
     private void asClusterRoot(Call call, Responder<?> responder, Runnable granted) {
-        readAsRoot(
-                call,
-                responder,
-                applied -> context.checkV2Root(call, applied.state(), responder, granted));
+        readAsRoot(call, responder, applied -> context.checkV2Root(call, applied.state(), responder, granted));
     }
 
     private static CallStatus inOtherWords(CallStatus refusal) {
         return refusal.code() == StatusCode.UNAVAILABLE
                 ? refusal
-                : new CallStatus(
-                        StatusCode.UNKNOWN, refusal.message().replace("etcdserver: ", "auth: "));
+                : new CallStatus(StatusCode.UNKNOWN, refusal.message().replace("etcdserver: ", "auth: "));
     }
 
     /** Off the thread that others need: it takes long. */
     private static <M> void answerHash(
             Applied applied, long atRevision, Responder<M> responder, IntFunction<M> answer) {
         Thread.startVirtualThread(() ->
-                responder.send(
-                        answer.apply(
-                                KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
+                responder.send(answer.apply(KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
     }
 
-    private void moveLeader(
-            Call call, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
+    private void moveLeader(Call call, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
         context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.SERIALIZABLE,
@@ -258,8 +224,7 @@ final class MaintenanceService {
                 applied -> makeLeader(applied, request, responder));
     }
 
-    private void makeLeader(
-            Applied applied, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
+    private void makeLeader(Applied applied, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
         ServedMember member = context.member();
         MemberId target = new MemberId(request.getTargetID());
         if (member.consensus().leadership().role() != Leadership.Role.LEADER) {
@@ -270,27 +235,20 @@ final class MaintenanceService {
             responder.refuse(BAD_TRANSFEREE);
             return;
         }
-        var _ =
-                member.administration()
-                        .makeLeader(target)
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                responder.send(MoveLeaderResponse.getDefaultInstance());
-                            } else {
-                                responder.refuse(
-                                        new CallStatus(
-                                                StatusCode.UNAVAILABLE,
-                                                "etcdserver: leader not moved: "
-                                                        + failure.getMessage()));
-                            }
-                        });
+        var _ = member.administration().makeLeader(target).whenComplete((_, failure) -> {
+            if (failure == null) {
+                responder.send(MoveLeaderResponse.getDefaultInstance());
+            } else {
+                responder.refuse(new CallStatus(
+                        StatusCode.UNAVAILABLE, "etcdserver: leader not moved: " + failure.getMessage()));
+            }
+        });
     }
 
     /** No release of etcd can read the data of this server, so there is none to go down to. */
     private static CallStatus refusal(DowngradeRequest request) {
         if (request.getAction() == DowngradeRequest.DowngradeAction.CANCEL) {
-            return new CallStatus(
-                    StatusCode.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job");
+            return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job");
         }
         return new CallStatus(
                 StatusCode.INVALID_ARGUMENT,

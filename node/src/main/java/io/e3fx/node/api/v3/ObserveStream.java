@@ -57,11 +57,9 @@ final class ObserveStream implements AnswerStream<LeaderResponse> {
     private Next<LeaderResponse> look() {
         Applied applied = waiting.steps().context().member().consensus().applied();
         V3Store store = applied.state().v3();
-        Optional<KeyValue> proclaimed =
-                told.flatMap(last ->
-                        store.keyspace()
-                                .next(last.key(), last.modRevision())
-                                .filter(next -> next.createRevision() == last.createRevision()));
+        Optional<KeyValue> proclaimed = told.flatMap(last -> store.keyspace()
+                .next(last.key(), last.modRevision())
+                .filter(next -> next.createRevision() == last.createRevision()));
         if (proclaimed.isPresent()) {
             return tell(proclaimed.get(), applied, proclaimed.get().modRevision());
         }
@@ -76,11 +74,10 @@ final class ObserveStream implements AnswerStream<LeaderResponse> {
 
     private Next<LeaderResponse> tell(KeyValue leader, Applied applied, long revision) {
         told = Optional.of(leader);
-        return new Next.Answer<>(
-                LeaderResponse.newBuilder()
-                        .setHeader(waiting.steps().context().header(applied, revision))
-                        .setKv(KvMessages.pair(leader))
-                        .build());
+        return new Next.Answer<>(LeaderResponse.newBuilder()
+                .setHeader(waiting.steps().context().header(applied, revision))
+                .setKv(KvMessages.pair(leader))
+                .build());
     }
 
     @Override

@@ -40,26 +40,22 @@ final class PasswordHashing {
     }
 
     /** Gives a token for a name and a password. It ignores the user that the call itself names. */
-    void authenticate(
-            Call call, AuthenticateRequest request, Responder<AuthenticateResponse> responder) {
-        context.whenReady(
-                responder,
-                context.member().consensus()::readBarrier,
-                applied -> {
-                    AuthStore auth = applied.state().v3Auth();
-                    Optional<V3User> user = auth.user(request.getName());
-                    if (EtcdApi.V3.isUnprotected(applied.state())) {
-                        loginV2Root(request, applied, responder);
-                    } else if (!auth.isEnabled()) {
-                        responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
-                    } else if (user.isEmpty()) {
-                        responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
-                    } else if (user.get().password().isEmpty()) {
-                        responder.refuse(Statuses.of(V3Refusal.NO_PASSWORD_USER));
-                    } else {
-                        check(request, user.get().password().get(), responder);
-                    }
-                });
+    void authenticate(Call call, AuthenticateRequest request, Responder<AuthenticateResponse> responder) {
+        context.whenReady(responder, context.member().consensus()::readBarrier, applied -> {
+            AuthStore auth = applied.state().v3Auth();
+            Optional<V3User> user = auth.user(request.getName());
+            if (EtcdApi.V3.isUnprotected(applied.state())) {
+                loginV2Root(request, applied, responder);
+            } else if (!auth.isEnabled()) {
+                responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
+            } else if (user.isEmpty()) {
+                responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
+            } else if (user.get().password().isEmpty()) {
+                responder.refuse(Statuses.of(V3Refusal.NO_PASSWORD_USER));
+            } else {
+                check(request, user.get().password().get(), responder);
+            }
+        });
     }
 
     /**
@@ -67,25 +63,19 @@ final class PasswordHashing {
      * request, so every member can check it without a log entry. Anyone else gets the error after which clients continue without a
      * token.
      */
-    private void loginV2Root(
-            AuthenticateRequest request,
-            Applied applied,
-            Responder<AuthenticateResponse> responder) {
+    private void loginV2Root(AuthenticateRequest request, Applied applied, Responder<AuthenticateResponse> responder) {
         byte[] pair = (request.getName() + ":" + request.getPassword()).getBytes(UTF_8);
         String token = BasicCredentials.SCHEME + Base64.getEncoder().encodeToString(pair);
         ServiceContext.whenDone(
                 responder,
-                context.v2Root()
-                        .isRoot(applied.state(), BasicCredentials.of(token), Optional.empty()),
+                context.v2Root().isRoot(applied.state(), BasicCredentials.of(token), Optional.empty()),
                 isRoot -> {
                     if (isRoot) {
-                        responder.send(
-                                AuthenticateResponse.newBuilder()
-                                        .setHeader(
-                                                context.header(
-                                                        applied, applied.state().v3().revision()))
-                                        .setToken(token)
-                                        .build());
+                        responder.send(AuthenticateResponse.newBuilder()
+                                .setHeader(context.header(
+                                        applied, applied.state().v3().revision()))
+                                .setToken(token)
+                                .build());
                     } else {
                         responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
                     }
@@ -93,13 +83,9 @@ final class PasswordHashing {
     }
 
     private void check(
-            AuthenticateRequest request,
-            V3PasswordHash password,
-            Responder<AuthenticateResponse> responder) {
+            AuthenticateRequest request, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
         ServiceContext.whenDone(
-                responder,
-                context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()),
-                isRight -> {
+                responder, context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()), isRight -> {
                     if (isRight) {
                         login(request.getName(), password, responder);
                     } else {
@@ -108,20 +94,17 @@ final class PasswordHashing {
                 });
     }
 
-    private void login(
-            String user, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
+    private void login(String user, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
         String token = newToken();
         context.propose(
                 new Caller.Nobody(),
                 (caller, acceptedAt) ->
-                        new Command.OfV3Auth(
-                                new V3AuthChange.Login(user, password, token), caller, acceptedAt),
+                        new Command.OfV3Auth(new V3AuthChange.Login(user, password, token), caller, acceptedAt),
                 responder,
-                (done, committed) ->
-                        AuthenticateResponse.newBuilder()
-                                .setHeader(context.header(committed.applied(), done.revision()))
-                                .setToken(AuthTokens.text(token, committed.applied().raftIndex()))
-                                .build());
+                (done, committed) -> AuthenticateResponse.newBuilder()
+                        .setHeader(context.header(committed.applied(), done.revision()))
+                        .setToken(AuthTokens.text(token, committed.applied().raftIndex()))
+                        .build());
     }
 
     private String newToken() {
@@ -134,14 +117,11 @@ final class PasswordHashing {
 
     /** Makes a user. */
     void addUser(Call call, AuthUserAddRequest request, Responder<AuthUserAddResponse> responder) {
-        Consumer<Optional<V3PasswordHash>> add =
-                password ->
-                        context.change(
-                                call,
-                                new V3AuthChange.AddUser(request.getName(), password),
-                                responder,
-                                header ->
-                                        AuthUserAddResponse.newBuilder().setHeader(header).build());
+        Consumer<Optional<V3PasswordHash>> add = password -> context.change(
+                call,
+                new V3AuthChange.AddUser(request.getName(), password),
+                responder,
+                header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
         if (request.getOptions().getNoPassword()) {
             add.accept(Optional.empty());
         } else {
@@ -151,36 +131,27 @@ final class PasswordHashing {
 
     /** Gives a user another password. */
     void changePassword(
-            Call call,
-            AuthUserChangePasswordRequest request,
-            Responder<AuthUserChangePasswordResponse> responder) {
+            Call call, AuthUserChangePasswordRequest request, Responder<AuthUserChangePasswordResponse> responder) {
         hash(
                 call,
                 request.getPassword(),
                 responder,
-                password ->
-                        context.change(
-                                call,
-                                new V3AuthChange.ChangePassword(request.getName(), password),
-                                responder,
-                                header ->
-                                        AuthUserChangePasswordResponse.newBuilder()
-                                                .setHeader(header)
-                                                .build()));
+                password -> context.change(
+                        call,
+                        new V3AuthChange.ChangePassword(request.getName(), password),
+                        responder,
+                        header -> AuthUserChangePasswordResponse.newBuilder()
+                                .setHeader(header)
+                                .build()));
     }
 
     /** Hashes a password, but only for a caller who may use the hash. */
-    private void hash(
-            Call call, String password, Responder<?> responder, Consumer<V3PasswordHash> next) {
+    private void hash(Call call, String password, Responder<?> responder, Consumer<V3PasswordHash> next) {
         context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
                 responder,
-                _ ->
-                        ServiceContext.whenDone(
-                                responder,
-                                context.bcrypt()
-                                        .hash(password.getBytes(UTF_8), V3PasswordHash::new),
-                                next));
+                _ -> ServiceContext.whenDone(
+                        responder, context.bcrypt().hash(password.getBytes(UTF_8), V3PasswordHash::new), next));
     }
 }

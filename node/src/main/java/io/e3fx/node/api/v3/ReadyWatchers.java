@@ -21,7 +21,8 @@ final class ReadyWatchers {
     }
 
     /** The next one, which leaves the line; null when there is none. */
-    @Nullable Watcher poll() {
+    @Nullable
+    Watcher poll() {
         return watchers.poll();
     }
 

@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
  * of changes then. Thread-safe.
  */
 final class RequiredLeader {
-    private static final CallStatus NO_LEADER =
-            new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
+    private static final CallStatus NO_LEADER = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
 
     /** How many looks in a row must find no leader, as in etcd. */
     private static final int LOOKS = 3;
@@ -43,18 +42,14 @@ final class RequiredLeader {
      */
     RequiredLeader(Consensus consensus, Duration patience) {
         this.consensus = consensus;
-        this.nextLook =
-                CompletableFuture.delayedExecutor(
-                        patience.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
+        this.nextLook = CompletableFuture.delayedExecutor(patience.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
     }
 
     /** Opens the same streams, but those of clients that require a leader end without one. */
     <Q, R> Rpc.Opener<Q, R> heeded(Rpc.Opener<Q, R> opener) {
         return call -> {
             BidiStream<Q, R> stream = opener.open(call);
-            return call.metadata("hasleader").filter("true"::equals).isPresent()
-                    ? new Led<>(call, stream)
-                    : stream;
+            return call.metadata("hasleader").filter("true"::equals).isPresent() ? new Led<>(call, stream) : stream;
         };
     }
 

@@ -78,37 +78,25 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
      * @param answer makes the answer of what the store says, without its header
      */
     <R extends V3Response, M> void propose(
-            Call call,
-            V3Request<R> request,
-            Responder<M> responder,
-            Answer<? super R, ? extends M> answer) {
+            Call call, V3Request<R> request, Responder<M> responder, Answer<? super R, ? extends M> answer) {
         propose(
                 call,
                 (caller, acceptedAt) -> new Command.OfV3<>(request, caller, acceptedAt),
                 responder,
-                (response, committed) ->
-                        answer.of(response, header(committed.applied(), response.revision())));
+                (response, committed) -> answer.of(response, header(committed.applied(), response.revision())));
     }
 
     /** Has the cluster change users and roles. */
-    <M> void change(
-            Call call,
-            V3AuthChange command,
-            Responder<M> responder,
-            Function<ResponseHeader, M> answer) {
+    <M> void change(Call call, V3AuthChange command, Responder<M> responder, Function<ResponseHeader, M> answer) {
         readAsClusterRoot(
                 call,
                 Consistency.LINEARIZABLE,
                 responder,
-                _ ->
-                        propose(
-                                call,
-                                (caller, acceptedAt) ->
-                                        new Command.OfV3Auth(command, caller, acceptedAt),
-                                responder,
-                                (done, committed) ->
-                                        answer.apply(
-                                                header(committed.applied(), done.revision()))));
+                _ -> propose(
+                        call,
+                        (caller, acceptedAt) -> new Command.OfV3Auth(command, caller, acceptedAt),
+                        responder,
+                        (done, committed) -> answer.apply(header(committed.applied(), done.revision()))));
     }
 
     /** Has the cluster carry out any command with its caller; {@code answer} hears of it when it was applied. */
@@ -117,22 +105,14 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             Proposal<R> proposal,
             Responder<M> responder,
             BiFunction<? super R, Committed<?>, ? extends M> answer) {
-        whenReady(
-                responder,
-                () -> stateThatKnows(call),
-                applied -> {
-                    Optional<Caller> caller = callers.caller(call, applied.state().v3Auth());
-                    // A request that is sure to be refused does not get into the log.
-                    refusal(caller, new RequiredPermission.AnyUser(), applied.state())
-                            .ifPresentOrElse(
-                                    why -> responder.refuse(Statuses.of(why)),
-                                    () ->
-                                            propose(
-                                                    caller.orElseThrow(),
-                                                    proposal,
-                                                    responder,
-                                                    answer));
-                });
+        whenReady(responder, () -> stateThatKnows(call), applied -> {
+            Optional<Caller> caller = callers.caller(call, applied.state().v3Auth());
+            // A request that is sure to be refused does not get into the log.
+            refusal(caller, new RequiredPermission.AnyUser(), applied.state())
+                    .ifPresentOrElse(
+                            why -> responder.refuse(Statuses.of(why)),
+                            () -> propose(caller.orElseThrow(), proposal, responder, answer));
+        });
     }
 
     /** The same for a known caller, or for none in particular. */
@@ -146,10 +126,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 member.consensus().propose(proposal.by(caller, member.clock().instant())),
                 committed -> {
                     switch (committed.outcome()) {
-                        case V3Outcome.Answered<R>(R response) ->
-                                responder.send(answer.apply(response, committed));
-                        case V3Outcome.Refused<R>(var refusal) ->
-                                responder.refuse(Statuses.of(refusal));
+                        case V3Outcome.Answered<R>(R response) -> responder.send(answer.apply(response, committed));
+                        case V3Outcome.Refused<R>(var refusal) -> responder.refuse(Statuses.of(refusal));
                     }
                 });
     }
@@ -181,24 +159,18 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                     case LINEARIZABLE -> member.consensus()::readBarrier;
                     case SERIALIZABLE -> () -> stateThatKnows(call);
                 },
-                applied ->
-                        refusal(call, required, applied.state())
-                                .ifPresentOrElse(
-                                        why -> responder.refuse(Statuses.of(why)),
-                                        () -> reader.accept(applied)));
+                applied -> refusal(call, required, applied.state())
+                        .ifPresentOrElse(why -> responder.refuse(Statuses.of(why)), () -> reader.accept(applied)));
     }
 
     /** Like {@link #read} for root, but while only v2 has auth enabled, requires a root user of v2. */
-    void readAsClusterRoot(
-            Call call, Consistency consistency, Responder<?> responder, Consumer<Applied> reader) {
+    void readAsClusterRoot(Call call, Consistency consistency, Responder<?> responder, Consumer<Applied> reader) {
         read(
                 call,
                 consistency,
                 new RequiredPermission.Root(),
                 responder,
-                applied ->
-                        checkV2Root(
-                                call, applied.state(), responder, () -> reader.accept(applied)));
+                applied -> checkV2Root(call, applied.state(), responder, () -> reader.accept(applied)));
     }
 
     /** Runs {@code granted}, unless only v2 has auth enabled and the caller is not one of its root users. */
@@ -209,21 +181,14 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         }
         RootCheck check = v2Root();
         BasicCredentials credentials = BasicCredentials.of(Callers.token(call).orElse(""));
-        whenDone(
-                responder,
-                check.isRoot(state, credentials, call.certifiedUser()),
-                isRoot -> {
-                    if (isRoot) {
-                        granted.run();
-                    } else {
-                        responder.refuse(
-                                new CallStatus(
-                                        StatusCode.PERMISSION_DENIED,
-                                        V3Refusal.PERMISSION_DENIED.text()
-                                                + ": "
-                                                + check.denial()));
-                    }
-                });
+        whenDone(responder, check.isRoot(state, credentials, call.certifiedUser()), isRoot -> {
+            if (isRoot) {
+                granted.run();
+            } else {
+                responder.refuse(new CallStatus(
+                        StatusCode.PERMISSION_DENIED, V3Refusal.PERMISSION_DENIED.text() + ": " + check.denial()));
+            }
+        });
     }
 
     RootCheck v2Root() {
@@ -241,8 +206,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         return refusal(callers.caller(call, state.v3Auth()), required, state);
     }
 
-    private static Optional<V3Refusal> refusal(
-            Optional<Caller> caller, RequiredPermission required, State state) {
+    private static Optional<V3Refusal> refusal(Optional<Caller> caller, RequiredPermission required, State state) {
         V3Leases leases = state.v3().leases();
         return caller.isPresent()
                 ? state.v3Auth().refusal(caller.get(), required, leases)
@@ -294,23 +258,18 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     private <T> CompletableFuture<T> ready(Question<T> question) {
         return member.readiness().isReady() && store.isReady()
                 ? question.ask()
-                : member.readiness()
-                        .await()
-                        .thenCompose(_ -> store.await())
-                        .thenCompose(_ -> question.ask());
+                : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> question.ask());
     }
 
     /** Continues with the result of {@code future}; answers with a failure if there is one. */
-    static <T> void whenDone(
-            Responder<?> responder, CompletableFuture<T> asked, Consumer<? super T> consumer) {
-        var _ =
-                asked.whenComplete((result, failure) -> {
-                    if (failure == null) {
-                        consumer.accept(result);
-                    } else {
-                        responder.refuse(Statuses.of(failure));
-                    }
-                });
+    static <T> void whenDone(Responder<?> responder, CompletableFuture<T> asked, Consumer<? super T> consumer) {
+        var _ = asked.whenComplete((result, failure) -> {
+            if (failure == null) {
+                consumer.accept(result);
+            } else {
+                responder.refuse(Statuses.of(failure));
+            }
+        });
     }
 
     /** Asks the cluster. */

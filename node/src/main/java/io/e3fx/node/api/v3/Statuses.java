@@ -14,16 +14,14 @@ import org.slf4j.LoggerFactory;
 /** The status of each failure, in etcd's words: clients know errors by their texts. */
 final class Statuses {
     private static final Logger LOG = LoggerFactory.getLogger(Statuses.class);
-    private static final CallStatus TIMED_OUT =
-            new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
+    private static final CallStatus TIMED_OUT = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
 
     /** The refusals of a change of the members that would cost the quorum. */
-    private static final Map<String, StatusCode> ENDANGERED_QUORUM =
-            Map.of(
-                    "etcdserver: re-configuration failed due to not enough started members",
-                    StatusCode.FAILED_PRECONDITION,
-                    "etcdserver: unhealthy cluster",
-                    StatusCode.UNAVAILABLE);
+    private static final Map<String, StatusCode> ENDANGERED_QUORUM = Map.of(
+            "etcdserver: re-configuration failed due to not enough started members",
+            StatusCode.FAILED_PRECONDITION,
+            "etcdserver: unhealthy cluster",
+            StatusCode.UNAVAILABLE);
 
     private static final CallStatus BUSY =
             new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
@@ -32,49 +30,45 @@ final class Statuses {
 
     /** The store does not do it. */
     static CallStatus of(V3Refusal refusal) {
-        StatusCode code =
-                switch (refusal) {
-                    case KEY_NOT_PROVIDED,
-                            KEY_NOT_FOUND,
-                            VALUE_PROVIDED,
-                            LEASE_PROVIDED,
-                            TOO_MANY_OPERATIONS,
-                            DUPLICATE_KEY,
-                            USER_EMPTY,
-                            ROLE_EMPTY,
-                            AUTH_FAILED,
-                            AUTH_REVISION_OLD,
-                            INVALID_AUTH_MANAGEMENT,
-                            PERMISSION_NOT_GIVEN ->
-                            StatusCode.INVALID_ARGUMENT;
-                    case COMPACTED, FUTURE_REVISION, LEASE_TTL_TOO_LARGE -> StatusCode.OUT_OF_RANGE;
-                    case LEASE_NOT_FOUND -> StatusCode.NOT_FOUND;
-                    case LEASE_EXISTS,
-                            AUTH_NOT_ENABLED,
-                            ROOT_USER_MISSING,
-                            ROOT_ROLE_MISSING,
-                            USER_EXISTS,
-                            USER_NOT_FOUND,
-                            ROLE_EXISTS,
-                            ROLE_NOT_FOUND,
-                            ROLE_NOT_GRANTED,
-                            PERMISSION_NOT_GRANTED ->
-                            StatusCode.FAILED_PRECONDITION;
-                    case PERMISSION_DENIED -> StatusCode.PERMISSION_DENIED;
-                    case INVALID_AUTH_TOKEN -> StatusCode.UNAUTHENTICATED;
-                    case NO_PASSWORD_USER -> StatusCode.UNKNOWN;
-                    case NO_SPACE -> StatusCode.RESOURCE_EXHAUSTED;
-                    case CORRUPT -> StatusCode.DATA_LOSS;
-                };
+        StatusCode code = switch (refusal) {
+            case KEY_NOT_PROVIDED,
+                    KEY_NOT_FOUND,
+                    VALUE_PROVIDED,
+                    LEASE_PROVIDED,
+                    TOO_MANY_OPERATIONS,
+                    DUPLICATE_KEY,
+                    USER_EMPTY,
+                    ROLE_EMPTY,
+                    AUTH_FAILED,
+                    AUTH_REVISION_OLD,
+                    INVALID_AUTH_MANAGEMENT,
+                    PERMISSION_NOT_GIVEN -> StatusCode.INVALID_ARGUMENT;
+            case COMPACTED, FUTURE_REVISION, LEASE_TTL_TOO_LARGE -> StatusCode.OUT_OF_RANGE;
+            case LEASE_NOT_FOUND -> StatusCode.NOT_FOUND;
+            case LEASE_EXISTS,
+                    AUTH_NOT_ENABLED,
+                    ROOT_USER_MISSING,
+                    ROOT_ROLE_MISSING,
+                    USER_EXISTS,
+                    USER_NOT_FOUND,
+                    ROLE_EXISTS,
+                    ROLE_NOT_FOUND,
+                    ROLE_NOT_GRANTED,
+                    PERMISSION_NOT_GRANTED -> StatusCode.FAILED_PRECONDITION;
+            case PERMISSION_DENIED -> StatusCode.PERMISSION_DENIED;
+            case INVALID_AUTH_TOKEN -> StatusCode.UNAUTHENTICATED;
+            case NO_PASSWORD_USER -> StatusCode.UNKNOWN;
+            case NO_SPACE -> StatusCode.RESOURCE_EXHAUSTED;
+            case CORRUPT -> StatusCode.DATA_LOSS;
+        };
         return new CallStatus(code, refusal.text());
     }
 
     /** The cluster gave no answer, whether or not it may still be done. */
     static CallStatus of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException wrapped && wrapped.getCause() != null
-                        ? wrapped.getCause()
-                        : failure;
+        Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
+                ? wrapped.getCause()
+                : failure;
         String message = String.valueOf(cause.getMessage());
         StatusCode endangered = ENDANGERED_QUORUM.get(message);
         if (cause instanceof NotCommittedException && endangered != null) {

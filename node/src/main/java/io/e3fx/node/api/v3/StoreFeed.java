@@ -100,27 +100,20 @@ public final class StoreFeed implements StateListener {
     public void changed(Applied applied, Changes changes) {
         tokens.add(changes.logins(), applied.raftIndex());
         Keyspace keyspace = applied.state().v3().keyspace();
-        look(
-                applied,
-                woken -> {
-                    for (KeyValue change : keyspace.changes(revision + 1)) {
-                        watchers.forEach(
-                                change.key(),
-                                watcher -> tell(watcher, change.modRevision(), woken));
-                    }
-                });
+        look(applied, woken -> {
+            for (KeyValue change : keyspace.changes(revision + 1)) {
+                watchers.forEach(change.key(), watcher -> tell(watcher, change.modRevision(), woken));
+            }
+        });
     }
 
     /** What has changed may be compacted already, so each watcher looks for itself. */
     @Override
     public void replaced(Applied applied) {
-        look(
-                applied,
-                woken -> {
-                    long first = revision + 1;
-                    watchers.forEach(
-                            watcher -> tell(watcher, Math.max(first, watcher.next()), woken));
-                });
+        look(applied, woken -> {
+            long first = revision + 1;
+            watchers.forEach(watcher -> tell(watcher, Math.max(first, watcher.next()), woken));
+        });
     }
 
     private static void tell(Watcher watcher, long changedAt, List<Watcher> woken) {

@@ -36,9 +36,7 @@ public final class V3Api {
             LeaseTimes leases,
             V3Limits limits,
             WatchSettings watching) {
-        ServiceContext context =
-                new ServiceContext(
-                        member, feed.store(), new Callers(feed.tokens(), member.clock()));
+        ServiceContext context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), member.clock()));
         RequiredLeader leader = new RequiredLeader(member.consensus(), watching.leaderPatience());
         LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();

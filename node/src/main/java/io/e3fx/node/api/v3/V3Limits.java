@@ -11,8 +11,7 @@ import java.time.Duration;
  */
 public record V3Limits(int txnOps, int requestBytes, long leaseSeconds) {
     /** etcd's defaults. */
-    public static final V3Limits DEFAULT =
-            new V3Limits(128, 3 << 19, leaseSeconds(Duration.ofSeconds(1)));
+    public static final V3Limits DEFAULT = new V3Limits(128, 3 << 19, leaseSeconds(Duration.ofSeconds(1)));
 
     /** One and a half election timeouts, in whole seconds: clients must be able to renew a lease after a change of the leader. */
     public static long leaseSeconds(Duration election) {

@@ -11,8 +11,7 @@ import java.util.List;
  *
  * @param progressInterval see {@link WatchSettings}
  */
-record WatchService(
-        ServiceContext context, StoreFeed feed, RequiredLeader leader, Duration progressInterval) {
+record WatchService(ServiceContext context, StoreFeed feed, RequiredLeader leader, Duration progressInterval) {
 
     Rpc<WatchRequest, Message> watch() {
         return Rpc.bidirectional(

@@ -12,6 +12,5 @@ import java.time.Duration;
  */
 public record WatchSettings(Duration progressInterval, Duration leaderPatience) {
     /** etcd's defaults. */
-    public static final WatchSettings DEFAULT =
-            new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3));
+    public static final WatchSettings DEFAULT = new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3));
 }

@@ -152,16 +152,9 @@ final class Watcher {
     private News.Events read(Keyspace keyspace, long from) {
         long revision = keyspace.revision();
         catchesUp |= revision - from >= EventReader.MAX_REVISIONS;
-        EventReader.Read read =
-                reader.read(
-                        keyspace,
-                        new EventReader.Question(
-                                keys,
-                                wishes.getFiltersList(),
-                                wishes.getPrevKv(),
-                                from,
-                                revision,
-                                catchesUp));
+        EventReader.Read read = reader.read(
+                keyspace,
+                new EventReader.Question(keys, wishes.getFiltersList(), wishes.getPrevKv(), from, revision, catchesUp));
         long seen = catchesUp ? read.next() - 1 : read.newest();
         next = read.next();
         catchesUp &= next <= revision;

@@ -36,8 +36,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private static final long NO_ID = -1;
 
     private static final CallStatus FRAGMENTS_DROPPED =
-            new CallStatus(
-                    StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
+            new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
 
     /** The lowest key: etcd takes it for an empty one. */
     private static final ByteString LOWEST_KEY = ByteString.of("\0");
@@ -47,10 +46,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
      *
      * @param refusal why its client may not have it, or why this member can't say; mostly known at once
      */
-    private record Wish(
-            WatchCreateRequest request,
-            KeyRange keys,
-            CompletableFuture<Optional<CallStatus>> refusal) {}
+    private record Wish(WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> refusal) {}
 
     private final Call call;
     private final ServiceContext context;
@@ -105,10 +101,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> ask(request.getCreateRequest());
             case CANCEL_REQUEST ->
-                    due =
-                            Optional.ofNullable(
-                                            watchers.get(request.getCancelRequest().getWatchId()))
-                                    .map(this::cancel);
+                due = Optional.ofNullable(
+                                watchers.get(request.getCancelRequest().getWatchId()))
+                        .map(this::cancel);
             case PROGRESS_REQUEST -> {
                 progressAsked = OptionalLong.of(feed.revision());
                 watchersBeforeLook = 0;
@@ -123,9 +118,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private void ask(WatchCreateRequest request) {
         ByteString key = KvMessages.bytes(request.getKey());
-        KeyRange keys =
-                new KeyRange(
-                        key.isEmpty() ? LOWEST_KEY : key, KvMessages.bytes(request.getRangeEnd()));
+        KeyRange keys = new KeyRange(key.isEmpty() ? LOWEST_KEY : key, KvMessages.bytes(request.getRangeEnd()));
         CompletableFuture<Optional<CallStatus>> refusal =
                 context.refusal(call, new RequiredPermission.Keys(V3Permission.Type.READ, keys));
         wish = Optional.of(new Wish(request, keys, refusal));
@@ -134,8 +127,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         }
     }
 
-    private WatchResponse create(
-            WatchCreateRequest request, KeyRange keys, Optional<CallStatus> forbidden) {
+    private WatchResponse create(WatchCreateRequest request, KeyRange keys, Optional<CallStatus> forbidden) {
         long revision = keyspace().revision();
         Optional<String> refusal = forbidden.map(CallStatus::inGo).or(() -> refusal(request, keys));
         if (refusal.isPresent()) {
@@ -192,12 +184,11 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private void startTimer() {
         CompletableFuture<Void> started = new CompletableFuture<>();
         timer = Optional.of(started);
-        var _ =
-                started.completeOnTimeout(null, progressInterval.toMillis(), TimeUnit.MILLISECONDS)
-                        .thenRun(() -> {
-                            isProgressDue = true;
-                            line.wakeUp();
-                        });
+        var _ = started.completeOnTimeout(null, progressInterval.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(() -> {
+                    isProgressDue = true;
+                    line.wakeUp();
+                });
     }
 
     @Override
@@ -205,9 +196,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         line.awake();
         if (fragments.isPresent()) {
             WatchFragmenter rest = fragments.get().get();
-            return rest == null
-                    ? new Next.End<>(FRAGMENTS_DROPPED)
-                    : new Next.Answer<>(nextFragment(rest));
+            return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Answer<>(nextFragment(rest));
         }
         if (due.isEmpty() && wish.isPresent() && wish.get().refusal().isDone()) {
             Wish asked = wish.get();
@@ -243,8 +232,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             if (watcher == null) {
                 return Optional.empty();
             }
-            Optional<Message> answer =
-                    watchers.get(watcher.id()) == watcher ? news(watcher) : Optional.empty();
+            Optional<Message> answer = watchers.get(watcher.id()) == watcher ? news(watcher) : Optional.empty();
             if (answer.isPresent()) {
                 return answer;
             }
@@ -262,14 +250,13 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         return switch (watcher.read(feed.revision(), this::keyspace)) {
             case Watcher.News.None() -> Optional.empty();
             case Watcher.News.Events(var events, long revision) ->
-                    Optional.of(withEvents(watcher, answer(watcher.id(), revision), events));
+                Optional.of(withEvents(watcher, answer(watcher.id(), revision), events));
             case Watcher.News.Compacted(long revision) -> {
                 remove(watcher);
-                yield Optional.of(
-                        answer(watcher.id(), 0)
-                                .setCanceled(true)
-                                .setCompactRevision(revision)
-                                .build());
+                yield Optional.of(answer(watcher.id(), 0)
+                        .setCanceled(true)
+                        .setCompactRevision(revision)
+                        .build());
             }
         };
     }
@@ -285,8 +272,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private WatchResponse nextFragment(WatchFragmenter rest) {
         WatchResponse fragment = rest.next();
-        fragments =
-                fragment.getFragment() ? Optional.of(new SoftReference<>(rest)) : Optional.empty();
+        fragments = fragment.getFragment() ? Optional.of(new SoftReference<>(rest)) : Optional.empty();
         return fragment;
     }
 

@@ -43,9 +43,7 @@ final class ConfigurationEntries {
                 .clearEntries()
                 .addAllEntries(request.getEntriesList().subList(known, request.getEntriesCount()))
                 .setPreviousLog(
-                        TermIndexProto.newBuilder()
-                                .setTerm(last.getTerm())
-                                .setIndex(last.getIndex()))
+                        TermIndexProto.newBuilder().setTerm(last.getTerm()).setIndex(last.getIndex()))
                 .build();
     }
 

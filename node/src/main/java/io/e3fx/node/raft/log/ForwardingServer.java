@@ -116,32 +116,29 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
-            throws IOException {
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
         return server.appendEntries(request);
     }
 
     @Override
-    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
-            throws IOException {
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         return server.installSnapshot(request);
     }
 
     @Override
-    public StartLeaderElectionReplyProto startLeaderElection(
-            StartLeaderElectionRequestProto request) throws IOException {
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
         return server.startLeaderElection(request);
     }
 
     @Override
-    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(
-            AppendEntriesRequestProto request) throws IOException {
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
+            throws IOException {
         return server.appendEntriesAsync(request);
     }
 
     @Override
-    public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request)
-            throws IOException {
+    public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) throws IOException {
         return server.readIndexAsync(request);
     }
 
@@ -151,8 +148,7 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public CompletableFuture<RaftClientReply> submitClientRequestAsync(RaftClientRequest request)
-            throws IOException {
+    public CompletableFuture<RaftClientReply> submitClientRequestAsync(RaftClientRequest request) throws IOException {
         return server.submitClientRequestAsync(request);
     }
 
@@ -172,14 +168,12 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public RaftClientReply snapshotManagement(SnapshotManagementRequest request)
-            throws IOException {
+    public RaftClientReply snapshotManagement(SnapshotManagementRequest request) throws IOException {
         return server.snapshotManagement(request);
     }
 
     @Override
-    public RaftClientReply leaderElectionManagement(LeaderElectionManagementRequest request)
-            throws IOException {
+    public RaftClientReply leaderElectionManagement(LeaderElectionManagementRequest request) throws IOException {
         return server.leaderElectionManagement(request);
     }
 
@@ -189,8 +183,7 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public RaftClientReply transferLeadership(TransferLeadershipRequest request)
-            throws IOException {
+    public RaftClientReply transferLeadership(TransferLeadershipRequest request) throws IOException {
         return server.transferLeadership(request);
     }
 
@@ -210,14 +203,12 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public CompletableFuture<RaftClientReply> snapshotManagementAsync(
-            SnapshotManagementRequest request) {
+    public CompletableFuture<RaftClientReply> snapshotManagementAsync(SnapshotManagementRequest request) {
         return server.snapshotManagementAsync(request);
     }
 
     @Override
-    public CompletableFuture<RaftClientReply> leaderElectionManagementAsync(
-            LeaderElectionManagementRequest request) {
+    public CompletableFuture<RaftClientReply> leaderElectionManagementAsync(LeaderElectionManagementRequest request) {
         return server.leaderElectionManagementAsync(request);
     }
 
@@ -228,8 +219,8 @@ abstract class ForwardingServer implements RaftServer {
     }
 
     @Override
-    public CompletableFuture<RaftClientReply> transferLeadershipAsync(
-            TransferLeadershipRequest request) throws IOException {
+    public CompletableFuture<RaftClientReply> transferLeadershipAsync(TransferLeadershipRequest request)
+            throws IOException {
         return server.transferLeadershipAsync(request);
     }
 }

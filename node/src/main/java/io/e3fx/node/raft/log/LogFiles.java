@@ -30,8 +30,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
      * @param lastIndex of its last entry; empty for the open file
      */
     record LogFile(Path path, long firstIndex, OptionalLong lastIndex) {
-        private static final Pattern NAME =
-                Pattern.compile("log_(?:inprogress_(\\d{1,18})|(\\d{1,18})-(\\d{1,18}))");
+        private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d{1,18})|(\\d{1,18})-(\\d{1,18}))");
 
         static Optional<LogFile> of(Path path) {
             Matcher name = NAME.matcher(path.getFileName().toString());
@@ -41,11 +40,8 @@ public record LogFiles(Path folder, List<LogFile> all) {
             return Optional.of(
                     name.group(1) == null
                             ? new LogFile(
-                                    path,
-                                    Long.parseLong(name.group(2)),
-                                    OptionalLong.of(Long.parseLong(name.group(3))))
-                            : new LogFile(
-                                    path, Long.parseLong(name.group(1)), OptionalLong.empty()));
+                                    path, Long.parseLong(name.group(2)), OptionalLong.of(Long.parseLong(name.group(3))))
+                            : new LogFile(path, Long.parseLong(name.group(1)), OptionalLong.empty()));
         }
 
         boolean isOpen() {
@@ -62,17 +58,14 @@ public record LogFiles(Path folder, List<LogFile> all) {
             return new LogFiles(
                     folder,
                     files.flatMap(path -> LogFile.of(path).stream())
-                            .sorted((one, other) ->
-                                    Long.compare(one.firstIndex(), other.firstIndex()))
+                            .sorted((one, other) -> Long.compare(one.firstIndex(), other.firstIndex()))
                             .toList());
         }
     }
 
     /** The file that Ratis goes on with. */
     Optional<LogFile> open() {
-        return all.isEmpty() || !all.getLast().isOpen()
-                ? Optional.empty()
-                : Optional.of(all.getLast());
+        return all.isEmpty() || !all.getLast().isOpen() ? Optional.empty() : Optional.of(all.getLast());
     }
 
     /**
@@ -88,21 +81,16 @@ public record LogFiles(Path folder, List<LogFile> all) {
      */
     boolean follow(Path snapshots, long snapshotIndex) throws IOException {
         if (!all.isEmpty() && all.getFirst().firstIndex() > snapshotIndex + 1) {
-            String snapshot =
-                    snapshotIndex == RaftLog.INVALID_LOG_INDEX
-                            ? "there is no snapshot in " + snapshots
-                            : "the newest snapshot in "
-                                    + snapshots
-                                    + " ends with entry "
-                                    + snapshotIndex;
-            throw new IOException(
-                    "this member cannot start, for entries are missing: "
-                            + snapshot
-                            + ", and the log in "
-                            + folder
-                            + " begins with entry "
-                            + all.getFirst().firstIndex()
-                            + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
+            String snapshot = snapshotIndex == RaftLog.INVALID_LOG_INDEX
+                    ? "there is no snapshot in " + snapshots
+                    : "the newest snapshot in " + snapshots + " ends with entry " + snapshotIndex;
+            throw new IOException("this member cannot start, for entries are missing: "
+                    + snapshot
+                    + ", and the log in "
+                    + folder
+                    + " begins with entry "
+                    + all.getFirst().firstIndex()
+                    + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
         }
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {
             return false;
@@ -123,12 +111,11 @@ public record LogFiles(Path folder, List<LogFile> all) {
         for (LogFile file : all) {
             OptionalLong position = RaftLogTail.damage(file.path());
             if (position.isPresent()) {
-                return Optional.of(
-                        "the log is damaged: "
-                                + file.path()
-                                + " at byte "
-                                + position.getAsLong()
-                                + ". Restore the data directory, or remove the member and add it again with an empty one");
+                return Optional.of("the log is damaged: "
+                        + file.path()
+                        + " at byte "
+                        + position.getAsLong()
+                        + ". Restore the data directory, or remove the member and add it again with an empty one");
             }
         }
         return Optional.empty();
@@ -152,8 +139,6 @@ public record LogFiles(Path folder, List<LogFile> all) {
             return last.lastIndex();
         }
         OptionalLong entries = RaftLogTail.entries(last.path());
-        return entries.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(last.firstIndex() + entries.getAsLong() - 1);
+        return entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last.firstIndex() + entries.getAsLong() - 1);
     }
 }

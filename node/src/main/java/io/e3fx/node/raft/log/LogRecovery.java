@@ -23,15 +23,10 @@ public final class LogRecovery {
      * @throws IOException with one line for the user: entries are missing, or a file cannot be read or written
      */
     public static void run(
-            RaftSettings.Storage storage,
-            SnapshotFiles snapshots,
-            UUID group,
-            MemberId self,
-            Consumer<String> repaired)
+            RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, MemberId self, Consumer<String> repaired)
             throws IOException {
         RaftLogTail.repair(storage.log())
-                .ifPresent(where ->
-                        repaired.accept("cut off what a crash left half written: " + where));
+                .ifPresent(where -> repaired.accept("cut off what a crash left half written: " + where));
         TermIndex snapshot = snapshots.newestEntry();
         LogFiles files = LogFiles.in(storage.log());
         long lastTerm = Math.max(files.lastTerm().orElse(0), snapshot.getTerm());
@@ -40,8 +35,7 @@ public final class LogRecovery {
         }
         Path current = storage.log().resolve(group.toString()).resolve("current");
         if (lastTerm > 0 && new TermFile(current).catchUp(lastTerm, self)) {
-            repaired.accept(
-                    "took up term " + lastTerm + ", which a crash had made this member forget");
+            repaired.accept("took up term " + lastTerm + ", which a crash had made this member forget");
         }
     }
 }

@@ -60,8 +60,7 @@ final class RaftLogTail {
             return Optional.empty();
         }
         Optional<String> cut = Optional.empty();
-        try (FileChannel file =
-                FileChannel.open(open.get(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel file = FileChannel.open(open.get(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             RaftLogTail tail = new RaftLogTail(file);
             OptionalLong unfinished = tail.read().unfinishedAt();
             if (unfinished.isPresent()) {
@@ -86,9 +85,7 @@ final class RaftLogTail {
     static OptionalLong entries(Path open) throws IOException {
         try (FileChannel file = FileChannel.open(open, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
-            return content.damagedAt().isPresent()
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(content.records());
+            return content.damagedAt().isPresent() ? OptionalLong.empty() : OptionalLong.of(content.records());
         }
     }
 
@@ -103,8 +100,8 @@ final class RaftLogTail {
             int length = Math.toIntExact(tail.lengthAt(last.getAsLong()).orElseThrow());
             byte[] record = new byte[length];
             tail.read(last.getAsLong(), length).get(record);
-            return OptionalLong.of(
-                    LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(record)).getTerm());
+            return OptionalLong.of(LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(record))
+                    .getTerm());
         }
     }
 
@@ -116,10 +113,8 @@ final class RaftLogTail {
      * @param unfinishedAt where an unfinished record begins, if it is the last thing in the file
      * @param damagedAt where a damaged record begins
      */
-    private record Content(
-            long records, OptionalLong lastAt, OptionalLong unfinishedAt, OptionalLong damagedAt) {
-        static final Content EMPTY =
-                new Content(0, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
+    private record Content(long records, OptionalLong lastAt, OptionalLong unfinishedAt, OptionalLong damagedAt) {
+        static final Content EMPTY = new Content(0, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
         Content withRecord(long position) {
             return new Content(records + 1, OptionalLong.of(position), unfinishedAt, damagedAt);
@@ -142,8 +137,7 @@ final class RaftLogTail {
             OptionalLong length = lengthAt(position);
             if (length.isEmpty()) {
                 // Even the length is not whole; damage would have more behind it.
-                return content.stoppedAt(
-                        position, end - position < MAX_LENGTH_BYTES || hasHole(position));
+                return content.stoppedAt(position, end - position < MAX_LENGTH_BYTES || hasHole(position));
             }
             long checksumAt = position + length.getAsLong();
             if (end <= checksumAt) {

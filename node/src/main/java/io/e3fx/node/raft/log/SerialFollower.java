@@ -40,8 +40,7 @@ public final class SerialFollower extends ForwardingServer {
      * Looks again after this time: the log does not report when it has written an entry that it already counts as written.
      * Seldom needed.
      */
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
+    private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
     /**
      * How long entries may take to the disk; a disk that takes longer has failed. A late answer is as good as one in time, so
@@ -55,8 +54,7 @@ public final class SerialFollower extends ForwardingServer {
     private final Lock oneAtATime = new ReentrantLock();
 
     /** The appends without an answer; at most as many as the leader has under way on each of its connections. */
-    private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open =
-            new ConcurrentHashMap<>();
+    private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open = new ConcurrentHashMap<>();
 
     /**
      * The newest append. A failed one is not remembered: either the log has failed, which ends the member, or the leader asks
@@ -104,18 +102,14 @@ public final class SerialFollower extends ForwardingServer {
      */
     public void prepareElection(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
-        await(
-                newest.handle((_, _) -> true),
-                division.getInfo()::isCandidate,
-                "the log is not on the disk");
+        await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not on the disk");
         if (!request.getPreVote()) {
             TermFile.of(division).force();
         }
     }
 
     @Override
-    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
-            throws IOException {
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
         oneAtATime.lock();
         try {
             return super.appendEntries(request);
@@ -125,32 +119,29 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     @Override
-    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(
-            AppendEntriesRequestProto request) throws IOException {
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
+            throws IOException {
         oneAtATime.lock();
         try {
             if (request.getEntriesCount() == 0) {
-                return super.appendEntriesAsync(withCommitOfSent(request))
-                        .thenApply(SerialFollower::withNextIndex);
+                return super.appendEntriesAsync(withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
             }
             RaftServer.Division division = division(request.getServerRequest());
             RaftLog log = division.getRaftLog();
             CompletableFuture<AppendEntriesReplyProto> own =
-                    appendTo(division, withCommitOfSent(request))
-                            .thenApply(SerialFollower::withNextIndex);
+                    appendTo(division, withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
             CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
             Object key = new Object();
             open.put(key, answer);
             var _ = answer.whenComplete((_, _) -> open.remove(key));
-            var _ =
-                    own.thenCombine(newest.isDone() ? own : newest, (reply, _) -> reply)
-                            .whenComplete((reply, failure) -> {
-                                if (failure == null) {
-                                    complete(answer, reply, log, end());
-                                } else {
-                                    answer.completeExceptionally(failure);
-                                }
-                            });
+            var _ = own.thenCombine(newest.isDone() ? own : newest, (reply, _) -> reply)
+                    .whenComplete((reply, failure) -> {
+                        if (failure == null) {
+                            complete(answer, reply, log, end());
+                        } else {
+                            answer.completeExceptionally(failure);
+                        }
+                    });
             newest = answer;
             return answer;
         } finally {
@@ -173,8 +164,7 @@ public final class SerialFollower extends ForwardingServer {
         if (!ConfigurationEntries.replaces(rest, log)) {
             return super.appendEntriesAsync(rest);
         }
-        CompletableFuture<AppendEntriesReplyProto> first =
-                super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
+        CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
         return first.thenCombine(super.appendEntriesAsync(rest), (_, reply) -> reply);
     }
 
@@ -198,8 +188,9 @@ public final class SerialFollower extends ForwardingServer {
             return request;
         }
         int count = request.getEntriesCount();
-        long last =
-                count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
+        long last = count == 0
+                ? RaftLog.INVALID_LOG_INDEX
+                : request.getEntries(count - 1).getIndex();
         return request.getLeaderCommit() <= last
                 ? request
                 : request.toBuilder().setLeaderCommit(last).build();
@@ -211,8 +202,7 @@ public final class SerialFollower extends ForwardingServer {
      * further and further back, with heartbeats alone, and never sends an entry from which it would learn of the snapshot.
      */
     private static AppendEntriesReplyProto withNextIndex(AppendEntriesReplyProto reply) {
-        return reply.getResult() == AppendResult.INCONSISTENCY
-                        && reply.getNextIndex() <= reply.getFollowerCommit()
+        return reply.getResult() == AppendResult.INCONSISTENCY && reply.getNextIndex() <= reply.getFollowerCommit()
                 ? reply.toBuilder().setNextIndex(reply.getFollowerCommit() + 1).build()
                 : reply;
     }
@@ -222,18 +212,15 @@ public final class SerialFollower extends ForwardingServer {
      * answer.
      */
     @Override
-    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
-            throws IOException {
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         oneAtATime.lock();
         try {
             learnCommitted(request);
             if (request.hasSnapshotChunk() && request.getSnapshotChunk().getRequestIndex() == 0) {
                 IncomingSnapshots.deleteBroken(arriving(request.getServerRequest()));
             }
-            InstallSnapshotReplyProto reply =
-                    super.installSnapshot(withConfigurationAtEnd(request));
-            if (request.getSnapshotChunk().getDone()
-                    && reply.getResult() == InstallSnapshotResult.SUCCESS) {
+            InstallSnapshotReplyProto reply = super.installSnapshot(withConfigurationAtEnd(request));
+            if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
                 IOException replaced = new IOException("a snapshot took the place of the log");
                 open.values().forEach(answer -> answer.completeExceptionally(replaced));
             }
@@ -252,22 +239,16 @@ public final class SerialFollower extends ForwardingServer {
     private void learnCommitted(InstallSnapshotRequestProto request) throws IOException {
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
         RaftLog log = division(request.getServerRequest()).getRaftLog();
-        if (request.hasSnapshotChunk()
-                && log.getLastCommittedIndex() < end.getIndex()
-                && log.contains(end)) {
-            AppendEntriesRequestProto heartbeat =
-                    AppendEntriesRequestProto.newBuilder()
-                            .setServerRequest(request.getServerRequest())
-                            .setLeaderTerm(request.getLeaderTerm())
-                            .setPreviousLog(end.toProto())
-                            .setLeaderCommit(end.getIndex())
-                            // This leaves open whether the member may stand for election.
-                            .setInitializing(true)
-                            .build();
-            await(
-                    super.appendEntriesAsync(heartbeat),
-                    () -> true,
-                    "the leader's commit index is not taken");
+        if (request.hasSnapshotChunk() && log.getLastCommittedIndex() < end.getIndex() && log.contains(end)) {
+            AppendEntriesRequestProto heartbeat = AppendEntriesRequestProto.newBuilder()
+                    .setServerRequest(request.getServerRequest())
+                    .setLeaderTerm(request.getLeaderTerm())
+                    .setPreviousLog(end.toProto())
+                    .setLeaderCommit(end.getIndex())
+                    // This leaves open whether the member may stand for election.
+                    .setInitializing(true)
+                    .build();
+            await(super.appendEntriesAsync(heartbeat), () -> true, "the leader's commit index is not taken");
         }
     }
 
@@ -276,22 +257,19 @@ public final class SerialFollower extends ForwardingServer {
      * not needed. Ratis takes the configuration at once, even from a leader of the past. Until the snapshot is here the
      * follower has its own configuration.
      */
-    private InstallSnapshotRequestProto withConfigurationAtEnd(InstallSnapshotRequestProto request)
-            throws IOException {
+    private InstallSnapshotRequestProto withConfigurationAtEnd(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
-        boolean isEnd =
-                request.getSnapshotChunk().getDone()
-                        && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()
-                        && division.getRaftLog().getLastCommittedIndex()
-                                < request.getSnapshotChunk().getTermIndex().getIndex();
+        boolean isEnd = request.getSnapshotChunk().getDone()
+                && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()
+                && division.getRaftLog().getLastCommittedIndex()
+                        < request.getSnapshotChunk().getTermIndex().getIndex();
         return isEnd
                 ? request
                 : request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
     }
 
     /** Waits as long as {@code isWanted}, and for the patience at most. */
-    private void await(CompletableFuture<?> future, BooleanSupplier isWanted, String problem)
-            throws IOException {
+    private void await(CompletableFuture<?> future, BooleanSupplier isWanted, String problem) throws IOException {
         long end = end();
         while (!future.isDone()) {
             if (!isWanted.getAsBoolean() || System.nanoTime() - end >= 0) {
@@ -304,8 +282,7 @@ public final class SerialFollower extends ForwardingServer {
         }
     }
 
-    private static void awaitALittle(CompletableFuture<?> future, String problem)
-            throws InterruptedIOException {
+    private static void awaitALittle(CompletableFuture<?> future, String problem) throws InterruptedIOException {
         try {
             future.get(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -317,7 +294,11 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     private Path arriving(RaftRpcRequestProto request) throws IOException {
-        return division(request).getStateMachine().getStateMachineStorage().getTmpDir().toPath();
+        return division(request)
+                .getStateMachine()
+                .getStateMachineStorage()
+                .getTmpDir()
+                .toPath();
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
@@ -337,12 +318,10 @@ public final class SerialFollower extends ForwardingServer {
         if (!isAcknowledgement || log.getFlushIndex() >= reply.getMatchIndex()) {
             answer.complete(reply);
         } else if (System.nanoTime() - endNanos >= 0) {
-            answer.completeExceptionally(
-                    new IOException(
-                            "entry "
-                                    + reply.getMatchIndex()
-                                    + " is not on the disk, which has those up to "
-                                    + log.getFlushIndex()));
+            answer.completeExceptionally(new IOException("entry "
+                    + reply.getMatchIndex()
+                    + " is not on the disk, which has those up to "
+                    + log.getFlushIndex()));
         } else if (!answer.isDone()) {
             LATER.execute(() -> complete(answer, reply, log, endNanos));
         }

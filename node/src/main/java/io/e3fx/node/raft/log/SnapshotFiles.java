@@ -44,8 +44,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      * The newest snapshot, which each turn of Ratis' log appenders asks for; empty when there is none. Null before the first
      * look, and while a leader's snapshot may be replacing ours: then the folder tells.
      */
-    private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> known =
-            new AtomicReference<>();
+    private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> known = new AtomicReference<>();
 
     /**
      * Makes the folders when they are missing, and deletes what an earlier life left unfinished.
@@ -79,9 +78,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      * place.
      */
     private List<Path> aside() throws IOException {
-        Pattern name =
-                Pattern.compile(
-                        Pattern.quote(folder.getFileName() + UNFINISHED) + "\\d{8}-\\d{6}_\\d{3}");
+        Pattern name = Pattern.compile(Pattern.quote(folder.getFileName() + UNFINISHED) + "\\d{8}-\\d{6}_\\d{3}");
         try (Stream<Path> files = Files.list(folder.resolveSibling("."))) {
             return files.map(Path::normalize)
                     .filter(file -> name.matcher(file.getFileName().toString()).matches())
@@ -100,9 +97,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         if (ours.isPresent()
                 && (inPlace.isEmpty() || inPlace.get().at().compareTo(ours.get().at()) < 0)) {
             Files.move(
-                    ours.get().path(),
-                    folder.resolve(ours.get().path().getFileName()),
-                    StandardCopyOption.ATOMIC_MOVE);
+                    ours.get().path(), folder.resolve(ours.get().path().getFileName()), StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
@@ -155,8 +150,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         } catch (NoRoomException e) {
             throw e;
         } catch (CorruptDataException | IOException e) {
-            throw new CorruptDataException(
-                    "snapshot " + newest.get().path() + ": " + e.getMessage(), e);
+            throw new CorruptDataException("snapshot " + newest.get().path() + ": " + e.getMessage(), e);
         }
     }
 

@@ -31,7 +31,8 @@ final class TermFile {
 
     /** The file of a member that runs. */
     static TermFile of(RaftServer.Division division) {
-        return new TermFile(division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
+        return new TermFile(
+                division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
     }
 
     /** Returns when the renamed file is on the disk. */
@@ -54,10 +55,7 @@ final class TermFile {
         Properties known = new Properties();
         known.setProperty("term", Long.toString(term));
         known.setProperty("votedFor", self.text());
-        ForcedFile.write(
-                file.resolveSibling(file.getFileName() + ".e3fx"),
-                file,
-                out -> known.store(out, null));
+        ForcedFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> known.store(out, null));
         return true;
     }
 

@@ -27,11 +27,7 @@ final class FounderVoteGate {
      * @param patience how long to wait for all others; then a majority is enough
      * @param nanoTime the time
      */
-    FounderVoteGate(
-            MemberId self,
-            Predicate<MemberId> isAcceptedBy,
-            Duration patience,
-            LongSupplier nanoTime) {
+    FounderVoteGate(MemberId self, Predicate<MemberId> isAcceptedBy, Duration patience, LongSupplier nanoTime) {
         this.self = self;
         this.isAcceptedBy = isAcceptedBy;
         this.patience = patience;
@@ -46,12 +42,12 @@ final class FounderVoteGate {
      */
     boolean isDone(Set<MemberId> members) {
         if (!isDone) {
-            long others = members.stream().filter(member -> !member.equals(self)).count();
-            long accepted =
-                    members.stream()
-                            .filter(member -> !member.equals(self))
-                            .filter(isAcceptedBy)
-                            .count();
+            long others =
+                    members.stream().filter(member -> !member.equals(self)).count();
+            long accepted = members.stream()
+                    .filter(member -> !member.equals(self))
+                    .filter(isAcceptedBy)
+                    .count();
             boolean isMajority = 2 * (accepted + 1) > others + 1;
             boolean isLate = nanoTime.getAsLong() - beganNanos >= patience.toNanos();
             isDone = accepted == others || (isLate && isMajority);

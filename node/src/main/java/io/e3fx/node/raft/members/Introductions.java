@@ -61,11 +61,10 @@ final class Introductions {
 
     /** Calls all members that are due, and forgets those that were removed. */
     void tick(Membership membership) {
-        Set<MemberId> others =
-                membership.members().stream()
-                        .map(ClusterMember::id)
-                        .filter(id -> !id.equals(self.member()))
-                        .collect(Collectors.toSet());
+        Set<MemberId> others = membership.members().stream()
+                .map(ClusterMember::id)
+                .filter(id -> !id.equals(self.member()))
+                .collect(Collectors.toSet());
         contacts.keySet().retainAll(others);
         others.forEach(other -> {
             Contact contact = contacts.computeIfAbsent(other, id -> new Contact());
@@ -83,12 +82,10 @@ final class Introductions {
 
     private void call(MemberId other, Contact contact) {
         Introduction introduction = new Introduction(clusterId, self.member(), self.data(), other);
-        var _ =
-                introduce(other, introduction)
-                        .whenComplete((view, failure) -> {
-                            boolean isIt = failure == null && view.member().equals(other);
-                            contact.answered(isIt ? view : null, nanoTime.getAsLong());
-                        });
+        var _ = introduce(other, introduction).whenComplete((view, failure) -> {
+            boolean isIt = failure == null && view.member().equals(other);
+            contact.answered(isIt ? view : null, nanoTime.getAsLong());
+        });
     }
 
     /** Calls a member. A call that cannot begin counts as one without an answer: the next one may do better. */
@@ -113,9 +110,7 @@ final class Introductions {
      */
     CompletableFuture<Void> askAnew() {
         return CompletableFuture.allOf(
-                contacts.values().stream()
-                        .map(Contact::askAnew)
-                        .toArray(CompletableFuture<?>[]::new));
+                contacts.values().stream().map(Contact::askAnew).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
@@ -138,7 +133,9 @@ final class Introductions {
 
     /** The newest answers, of the members that answered last time. */
     List<View> views() {
-        return contacts.values().stream().flatMap(contact -> contact.view().stream()).toList();
+        return contacts.values().stream()
+                .flatMap(contact -> contact.view().stream())
+                .toList();
     }
 
     /** The newest data format that these members and this one know; empty while one of them has not told its own. */
@@ -229,9 +226,7 @@ final class Introductions {
             }
             view = answer;
             hasAccepted |=
-                    answer != null
-                            && (answer.verdict() == Verdict.WELCOME
-                                    || answer.verdict() == Verdict.UNKNOWN);
+                    answer != null && (answer.verdict() == Verdict.WELCOME || answer.verdict() == Verdict.UNKNOWN);
             return current;
         }
 

@@ -44,8 +44,7 @@ public final class KnownMembers {
      * @param file where it is kept
      * @param changed hears of each new membership, on the thread that brings it: must not block
      */
-    public KnownMembers(Founders founders, Path file, Consumer<Membership> changed)
-            throws IOException {
+    public KnownMembers(Founders founders, Path file, Consumer<Membership> changed) throws IOException {
         this.founders = founders;
         this.founding = founders.membership();
         this.file = file;
@@ -98,9 +97,7 @@ public final class KnownMembers {
             return;
         }
         boolean isNew = !membership.equals(newest.membership());
-        newest =
-                new ClusterInfo(
-                        founders, membership, applied.raftIndex(), newest.voters(), newest.met());
+        newest = new ClusterInfo(founders, membership, applied.raftIndex(), newest.voters(), newest.met());
         if (isNew) {
             isSaved = false;
             changed.accept(membership);
@@ -110,13 +107,7 @@ public final class KnownMembers {
     /** Takes the voters of this moment. */
     synchronized void learn(Set<MemberId> voters) {
         if (!voters.isEmpty() && !voters.equals(newest.voters())) {
-            newest =
-                    new ClusterInfo(
-                            founders,
-                            newest.membership(),
-                            newest.raftIndex(),
-                            voters,
-                            newest.met());
+            newest = new ClusterInfo(founders, newest.membership(), newest.raftIndex(), voters, newest.met());
             isSaved = false;
         }
     }
@@ -152,9 +143,7 @@ public final class KnownMembers {
         }
         Map<MemberId, DataId> met = new HashMap<>(newest.met());
         met.put(member, data);
-        ClusterInfo with =
-                new ClusterInfo(
-                        founders, newest.membership(), newest.raftIndex(), newest.voters(), met);
+        ClusterInfo with = new ClusterInfo(founders, newest.membership(), newest.raftIndex(), newest.voters(), met);
         write(with);
         newest = with;
         isSaved = true;
@@ -175,7 +164,6 @@ public final class KnownMembers {
 
     private void write(ClusterInfo known) throws IOException {
         byte[] bytes = ClusterInfoCodec.encode(known);
-        ForcedFile.write(
-                file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
+        ForcedFile.write(file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
     }
 }

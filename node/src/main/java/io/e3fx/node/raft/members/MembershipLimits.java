@@ -24,15 +24,14 @@ public record MembershipLimits(
         Duration leave,
         Duration lastLook) {
     /** Those of a member in use. */
-    public static final MembershipLimits DEFAULT =
-            new MembershipLimits(
-                    Duration.ofMillis(100),
-                    Pace.DEFAULT,
-                    Patience.DEFAULT,
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(3),
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(1));
+    public static final MembershipLimits DEFAULT = new MembershipLimits(
+            Duration.ofMillis(100),
+            Pace.DEFAULT,
+            Patience.DEFAULT,
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(3),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(1));
 
     /**
      * How often members introduce themselves.
@@ -42,8 +41,7 @@ public record MembershipLimits(
      * @param hurry how long that lasts
      */
     public record Pace(Duration usual, Duration hurried, Duration hurry) {
-        static final Pace DEFAULT =
-                new Pace(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
+        static final Pace DEFAULT = new Pace(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
     }
 
     /**

@@ -62,9 +62,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final Optional<StartupQuorum> startupQuorum;
 
     private final MembershipRequests requests;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("members").factory());
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("members").factory());
 
     /** The members that were removed and have no vote: their messages are old, or would begin elections. */
     private volatile Set<MemberId> outsiders = Set.of();
@@ -102,57 +101,41 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * @param terminationListener hears when this member was removed, or is not who it says
      */
     public MembershipMonitor(
-            RaftSettings settings,
-            MembershipLimits limits,
-            Parts parts,
-            TerminationListener terminationListener) {
+            RaftSettings settings, MembershipLimits limits, Parts parts, TerminationListener terminationListener) {
         this.self = settings.self();
         this.parts = parts;
         this.limits = limits;
         this.terminationListener = terminationListener;
         this.isAdmitted = parts.known().isAdmitted(self);
-        this.introductions =
-                new Introductions(
-                        self,
-                        settings.cluster().founders().membership().clusterId(),
-                        parts.links()::introduce,
-                        limits.introductions(),
-                        System::nanoTime);
-        this.reconciler =
-                new VoterReconciler(
-                        self.member(),
-                        parts.control(),
-                        new ClusterOfKeeper(),
-                        limits.voters(),
-                        System::nanoTime);
-        this.gate =
-                new ElectionGate(
-                        self.member(),
-                        parts.control(),
-                        switch (self.entry()) {
-                            case FOUNDED -> ElectionGate.Position.OPEN;
-                            case JOINED -> ElectionGate.Position.CLOSED;
-                        });
+        this.introductions = new Introductions(
+                self,
+                settings.cluster().founders().membership().clusterId(),
+                parts.links()::introduce,
+                limits.introductions(),
+                System::nanoTime);
+        this.reconciler = new VoterReconciler(
+                self.member(), parts.control(), new ClusterOfKeeper(), limits.voters(), System::nanoTime);
+        this.gate = new ElectionGate(
+                self.member(),
+                parts.control(),
+                switch (self.entry()) {
+                    case FOUNDED -> ElectionGate.Position.OPEN;
+                    case JOINED -> ElectionGate.Position.CLOSED;
+                });
         this.voteGate =
-                new FounderVoteGate(
-                        self.member(),
-                        introductions::isAcceptedBy,
-                        limits.founding(),
-                        System::nanoTime);
-        this.startupQuorum =
-                FirstElection.isFirst(self.member(), parts.known().newest())
-                        ? Optional.of(startupQuorum(settings.timing()))
-                        : Optional.empty();
-        this.requests =
-                new MembershipRequests(
-                        self.member(),
-                        parts.consensus(),
-                        new ConnectionsOfRequests(),
-                        new MembershipRequests.Rules(
-                                settings.cluster().reconfiguration(),
-                                limits.health(),
-                                settings.timing().request()),
-                        System::nanoTime);
+                new FounderVoteGate(self.member(), introductions::isAcceptedBy, limits.founding(), System::nanoTime);
+        this.startupQuorum = FirstElection.isFirst(self.member(), parts.known().newest())
+                ? Optional.of(startupQuorum(settings.timing()))
+                : Optional.empty();
+        this.requests = new MembershipRequests(
+                self.member(),
+                parts.consensus(),
+                new ConnectionsOfRequests(),
+                new MembershipRequests.Rules(
+                        settings.cluster().reconfiguration(),
+                        limits.health(),
+                        settings.timing().request()),
+                System::nanoTime);
     }
 
     /**
@@ -169,9 +152,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     /** Begins, once Ratis runs. All looks are on a thread of their own, which may end with the first of them. */
     public void start() {
-        var _ =
-                thread.scheduleWithFixedDelay(
-                        this::tick, 0, limits.tick().toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::tick, 0, limits.tick().toMillis(), TimeUnit.MILLISECONDS);
         isStarted = true;
     }
 
@@ -188,8 +169,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (gate.isClosed()) {
             return VoteRequests.Standing.REFUSED;
         }
-        boolean isComplete =
-                startupQuorum.map(all -> all.isDone(parts.known().newest().voters())).orElse(true);
+        boolean isComplete = startupQuorum
+                .map(all -> all.isDone(parts.known().newest().voters()))
+                .orElse(true);
         if (!mayVote() || !isComplete) {
             // A candidacy that has ended must not wait: Ratis waits for this answer.
             return startupQuorum.isPresent() && parts.control().isCandidate()
@@ -199,15 +181,16 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (isAdmitted) {
             return VoteRequests.Standing.FREE;
         }
-        return parts.control().isCandidate()
-                ? VoteRequests.Standing.AMONG_FOUNDERS
-                : VoteRequests.Standing.REFUSED;
+        return parts.control().isCandidate() ? VoteRequests.Standing.AMONG_FOUNDERS : VoteRequests.Standing.REFUSED;
     }
 
     private boolean mayVote() {
         return isAdmitted
                 || self.entry() == RaftSettings.Entry.JOINED
-                || parts.known().dataOf(self.member()).filter(self.data()::equals).isPresent()
+                || parts.known()
+                        .dataOf(self.member())
+                        .filter(self.data()::equals)
+                        .isPresent()
                 || voteGate.isDone(members());
     }
 
@@ -259,13 +242,13 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     /** Raises the data format once all members know a newer one. Members that have never started will know it. */
     private void raiseFormat() {
         State state = parts.consensus().applied().state();
-        List<MemberId> started =
-                state.membership().members().stream()
-                        .filter(member -> !member.name().isEmpty())
-                        .map(ClusterMember::id)
-                        .toList();
+        List<MemberId> started = state.membership().members().stream()
+                .filter(member -> !member.name().isEmpty())
+                .map(ClusterMember::id)
+                .toList();
         Optional<DataFormat> newest = introductions.newestOf(started);
-        if (raising.isDone() && newest.filter(it -> it.compareTo(state.format()) > 0).isPresent()) {
+        if (raising.isDone()
+                && newest.filter(it -> it.compareTo(state.format()) > 0).isPresent()) {
             Instant now = parts.clock().instant();
             raising = parts.consensus().propose(new Command.RaiseFormat(newest.get(), now));
         }
@@ -285,9 +268,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         if (!isLeaving
                 && views.stream()
-                        .anyMatch(view ->
-                                view.verdict() == Verdict.REMOVED
-                                        && view.votes().isWithout(self.member(), 0))) {
+                        .anyMatch(view -> view.verdict() == Verdict.REMOVED
+                                && view.votes().isWithout(self.member(), 0))) {
             isLeaving = true;
             leavesAtNanos = System.nanoTime() + limits.leave().toNanos();
         }
@@ -386,9 +368,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return Verdict.UNKNOWN;
         }
         Optional<DataId> data = known.dataOf(introduction.from());
-        return data.isEmpty() || data.get().equals(introduction.data())
-                ? Verdict.WELCOME
-                : Verdict.OTHER_DATA;
+        return data.isEmpty() || data.get().equals(introduction.data()) ? Verdict.WELCOME : Verdict.OTHER_DATA;
     }
 
     @Override

@@ -58,11 +58,7 @@ final class MembershipRequests implements MembershipChanges {
     record Rules(RaftSettings.Reconfiguration reconfiguration, Duration health, Duration request) {}
 
     MembershipRequests(
-            MemberId self,
-            Consensus consensus,
-            Connections connections,
-            Rules rules,
-            LongSupplier nanoTime) {
+            MemberId self, Consensus consensus, Connections connections, Rules rules, LongSupplier nanoTime) {
         this.self = self;
         this.consensus = consensus;
         this.connections = connections;
@@ -75,26 +71,20 @@ final class MembershipRequests implements MembershipChanges {
         long deadline = nanoTime.getAsLong() + rules.request().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         // A member that has just gone must not count as one that is there.
-        CompletableFuture<Void> asked =
-                isStrict && !(change instanceof Command.MoveMember)
-                        ? connections
-                                .askAnew()
-                                .completeOnTimeout(
-                                        null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
-                        : CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> asked = isStrict && !(change instanceof Command.MoveMember)
+                ? connections.askAnew().completeOnTimeout(null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
+                : CompletableFuture.completedFuture(null);
         return asked.thenCompose(done -> checked(change, deadline));
     }
 
-    private CompletableFuture<Optional<Membership.Problem>> checked(
-            Command.OfMembers change, long deadline) {
+    private CompletableFuture<Optional<Membership.Problem>> checked(Command.OfMembers change, long deadline) {
         Membership membership = consensus.applied().state().membership();
         if (change instanceof Command.PromoteMember(var promoted, var _)
                 && membership
                         .member(promoted)
                         .filter(member -> !member.isLearner() || !isThere(promoted))
                         .isPresent()) {
-            return CompletableFuture.completedFuture(
-                    Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC));
+            return CompletableFuture.completedFuture(Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC));
         }
         Optional<String> refusal = refusal(membership, change);
         if (refusal.isPresent()) {
@@ -102,10 +92,10 @@ final class MembershipRequests implements MembershipChanges {
         }
         return consensus
                 .propose(change)
-                .thenCompose(committed ->
-                        change instanceof Command.RemoveMember && committed.outcome().isEmpty()
-                                ? settled(change.member(), committed, deadline)
-                                : CompletableFuture.completedFuture(committed.outcome()));
+                .thenCompose(committed -> change instanceof Command.RemoveMember
+                                && committed.outcome().isEmpty()
+                        ? settled(change.member(), committed, deadline)
+                        : CompletableFuture.completedFuture(committed.outcome()));
     }
 
     private boolean isThere(MemberId member) {
@@ -117,22 +107,21 @@ final class MembershipRequests implements MembershipChanges {
         return switch (change) {
             case Command.AddMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
             // A learner does not change the quorum, once the voters are well.
-            case Command.AddLearner _ ->
-                    isStrict ? refusalWhileUnhealthy(membership) : Optional.empty();
+            case Command.AddLearner _ -> isStrict ? refusalWhileUnhealthy(membership) : Optional.empty();
             case Command.PromoteMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
             case Command.MoveMember _ -> Optional.empty();
             case Command.RemoveMember remove ->
-                    isStrict ? refusalToRemove(membership, remove.member()) : Optional.empty();
+                isStrict ? refusalToRemove(membership, remove.member()) : Optional.empty();
         };
     }
 
     private Optional<String> refusalToAdd(Membership membership) {
         int members = membership.voters().size() + 1;
-        long started = membership.voters().stream().filter(ClusterMember::isStarted).count();
+        long started =
+                membership.voters().stream().filter(ClusterMember::isStarted).count();
         boolean isFirstBesideOne = started == 1 && members == 2;
         if (!isFirstBesideOne && started < quorum(members)) {
-            return Optional.of(
-                    "etcdserver: re-configuration failed due to not enough started members");
+            return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
         return refusalWhileUnhealthy(membership);
     }
@@ -148,10 +137,10 @@ final class MembershipRequests implements MembershipChanges {
             return Optional.empty();
         }
         int members = (int) others(membership, member).count();
-        long started = others(membership, member).filter(ClusterMember::isStarted).count();
+        long started =
+                others(membership, member).filter(ClusterMember::isStarted).count();
         if (started < quorum(members)) {
-            return Optional.of(
-                    "etcdserver: re-configuration failed due to not enough started members");
+            return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
         if (!member.equals(self) && !isThere(member)) {
             return Optional.empty(); // It is no part of the working quorum.
@@ -177,18 +166,15 @@ final class MembershipRequests implements MembershipChanges {
     }
 
     private CompletableFuture<Optional<Membership.Problem>> settled(
-            MemberId member,
-            Consensus.Committed<Optional<Membership.Problem>> committed,
-            long deadline) {
+            MemberId member, Consensus.Committed<Optional<Membership.Problem>> committed, long deadline) {
         CompletableFuture<Optional<Membership.Problem>> done = new CompletableFuture<>();
         connections.hurry();
-        removals.add(
-                new Removal(
-                        member,
-                        committed.applied().raftIndex(),
-                        deadline,
-                        () -> done.complete(committed.outcome()),
-                        done::completeExceptionally));
+        removals.add(new Removal(
+                member,
+                committed.applied().raftIndex(),
+                deadline,
+                () -> done.complete(committed.outcome()),
+                done::completeExceptionally));
         return done;
     }
 
@@ -199,14 +185,12 @@ final class MembershipRequests implements MembershipChanges {
         }
         Collection<Votes> votes = connections.votes();
         removals.removeIf(removal -> {
-            if (votes.stream()
-                    .anyMatch(seen -> seen.isWithout(removal.member(), removal.raftIndex()))) {
+            if (votes.stream().anyMatch(seen -> seen.isWithout(removal.member(), removal.raftIndex()))) {
                 removal.done().run();
                 return true;
             }
             if (nanoTime.getAsLong() - removal.deadlineNanos() >= 0) {
-                removal.failed()
-                        .accept(new CommitUnknownException("etcdserver: request timed out"));
+                removal.failed().accept(new CommitUnknownException("etcdserver: request timed out"));
                 return true;
             }
             return false;
@@ -214,9 +198,5 @@ final class MembershipRequests implements MembershipChanges {
     }
 
     private record Removal(
-            MemberId member,
-            long raftIndex,
-            long deadlineNanos,
-            Runnable done,
-            Consumer<Throwable> failed) {}
+            MemberId member, long raftIndex, long deadlineNanos, Runnable done, Consumer<Throwable> failed) {}
 }

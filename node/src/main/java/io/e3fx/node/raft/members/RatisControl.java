@@ -40,8 +40,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
      * @param senders what this member sends while it leads
      * @param patience how long a leader may take to step down
      */
-    public RatisControl(
-            Supplier<RaftServer.Division> division, LogSenders senders, Duration patience) {
+    public RatisControl(Supplier<RaftServer.Division> division, LogSenders senders, Duration patience) {
         this.division = division;
         this.senders = senders;
         this.patience = patience;
@@ -58,8 +57,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                 info.getCurrentTerm(),
                 ids(configuration.getCurrentPeers()),
                 ids(configuration.getPreviousPeers()),
-                configuration.getLogEntryIndex() >= 0
-                        && configuration.getLogEntryIndex() <= committed);
+                configuration.getLogEntryIndex() >= 0 && configuration.getLogEntryIndex() <= committed);
     }
 
     private static Set<MemberId> ids(Collection<RaftPeer> peers) {
@@ -71,8 +69,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
 
     /** The leader, as far as this member knows. */
     public Optional<MemberId> leader() {
-        return Optional.ofNullable(division.get().getInfo().getLeaderId())
-                .flatMap(RatisPeers::memberId);
+        return Optional.ofNullable(division.get().getInfo().getLeaderId()).flatMap(RatisPeers::memberId);
     }
 
     /** Whether this member leads and has applied all that was committed before its term. */
@@ -114,28 +111,26 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
 
     private List<RaftPeer> peers(Set<MemberId> members) {
         return division.get().getRaftConf().getCurrentPeers().stream()
-                .filter(peer ->
-                        RatisPeers.memberId(peer.getId()).filter(members::contains).isPresent())
+                .filter(peer -> RatisPeers.memberId(peer.getId())
+                        .filter(members::contains)
+                        .isPresent())
                 .toList();
     }
 
     private CompletableFuture<Void> setConfiguration(List<RaftPeer> from, List<RaftPeer> to) {
         RaftServer.Division here = division.get();
-        SetConfigurationRequest request =
-                new SetConfigurationRequest(
-                        clientId,
-                        here.getId(),
-                        here.getGroup().getGroupId(),
-                        callIds.incrementAndGet(),
-                        SetConfigurationRequest.Arguments.newBuilder()
-                                .setServersInCurrentConf(from)
-                                .setServersInNewConf(to)
-                                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                                .build());
+        SetConfigurationRequest request = new SetConfigurationRequest(
+                clientId,
+                here.getId(),
+                here.getGroup().getGroupId(),
+                callIds.incrementAndGet(),
+                SetConfigurationRequest.Arguments.newBuilder()
+                        .setServersInCurrentConf(from)
+                        .setServersInNewConf(to)
+                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                        .build());
         try {
-            return here.getRaftServer()
-                    .setConfigurationAsync(request)
-                    .thenCompose(RatisControl::answered);
+            return here.getRaftServer().setConfigurationAsync(request).thenCompose(RatisControl::answered);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -149,18 +144,15 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     @Override
     public CompletableFuture<Void> stepDown() {
         RaftServer.Division here = division.get();
-        TransferLeadershipRequest request =
-                new TransferLeadershipRequest(
-                        clientId,
-                        here.getId(),
-                        here.getGroup().getGroupId(),
-                        callIds.incrementAndGet(),
-                        null,
-                        patience.toMillis());
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                clientId,
+                here.getId(),
+                here.getGroup().getGroupId(),
+                callIds.incrementAndGet(),
+                null,
+                patience.toMillis());
         try {
-            return here.getRaftServer()
-                    .transferLeadershipAsync(request)
-                    .thenCompose(RatisControl::answered);
+            return here.getRaftServer().transferLeadershipAsync(request).thenCompose(RatisControl::answered);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -170,26 +162,21 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     public CompletableFuture<Void> setElections(ElectionGate.Position position) {
         RaftServer.Division here = division.get();
         long callId = callIds.incrementAndGet();
-        LeaderElectionManagementRequest request =
-                switch (position) {
-                    case OPEN ->
-                            LeaderElectionManagementRequest.newResume(
-                                    clientId, here.getId(), here.getGroup().getGroupId(), callId);
-                    case CLOSED ->
-                            LeaderElectionManagementRequest.newPause(
-                                    clientId, here.getId(), here.getGroup().getGroupId(), callId);
-                };
-        return here.getRaftServer()
-                .leaderElectionManagementAsync(request)
-                .thenCompose(RatisControl::answered);
+        LeaderElectionManagementRequest request = switch (position) {
+            case OPEN ->
+                LeaderElectionManagementRequest.newResume(
+                        clientId, here.getId(), here.getGroup().getGroupId(), callId);
+            case CLOSED ->
+                LeaderElectionManagementRequest.newPause(
+                        clientId, here.getId(), here.getGroup().getGroupId(), callId);
+        };
+        return here.getRaftServer().leaderElectionManagementAsync(request).thenCompose(RatisControl::answered);
     }
 
     private static CompletableFuture<Void> answered(RaftClientReply reply) {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(
-                        new IOException(
-                                "Ratis refuses: " + reply.getException().getMessage(),
-                                reply.getException()));
+                        new IOException("Ratis refuses: " + reply.getException().getMessage(), reply.getException()));
     }
 }

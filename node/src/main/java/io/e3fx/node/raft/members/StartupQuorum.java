@@ -33,8 +33,7 @@ final class StartupQuorum {
      * @param patience how long to wait
      * @param nanoTime the time
      */
-    StartupQuorum(
-            MemberId self, Predicate<MemberId> isMet, Patience patience, LongSupplier nanoTime) {
+    StartupQuorum(MemberId self, Predicate<MemberId> isMet, Patience patience, LongSupplier nanoTime) {
         this.self = self;
         this.isMet = isMet;
         this.patience = patience;
@@ -53,7 +52,10 @@ final class StartupQuorum {
             return true;
         }
         long others = voters.stream().filter(voter -> !voter.equals(self)).count();
-        long met = voters.stream().filter(voter -> !voter.equals(self)).filter(isMet).count();
+        long met = voters.stream()
+                .filter(voter -> !voter.equals(self))
+                .filter(isMet)
+                .count();
         boolean isMajority = 2 * (met + 1) > others + 1;
         return met == others || (isMajority && waitedNanos >= patience.all().toNanos());
     }

@@ -14,11 +14,7 @@ import java.util.Set;
  * @param isCommitted whether this configuration is known to be committed
  */
 public record VoterConfiguration(
-        boolean leads,
-        long raftTerm,
-        Set<MemberId> current,
-        Set<MemberId> previous,
-        boolean isCommitted) {
+        boolean leads, long raftTerm, Set<MemberId> current, Set<MemberId> previous, boolean isCommitted) {
     public VoterConfiguration {
         current = Set.copyOf(current);
         previous = Set.copyOf(previous);

@@ -86,11 +86,7 @@ final class VoterReconciler {
     }
 
     VoterReconciler(
-            MemberId self,
-            Ratis ratis,
-            Cluster cluster,
-            MembershipLimits.Patience patience,
-            LongSupplier nanoTime) {
+            MemberId self, Ratis ratis, Cluster cluster, MembershipLimits.Patience patience, LongSupplier nanoTime) {
         this.self = self;
         this.ratis = ratis;
         this.cluster = cluster;
@@ -120,14 +116,13 @@ final class VoterReconciler {
         // A step that ends just now still counts.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
-        votes =
-                new Votes(
-                        now.leads() && before.leads() && now.raftTerm() == before.raftTerm(),
-                        now.raftTerm(),
-                        applied.raftIndex(),
-                        now.all(),
-                        now.isSettled(),
-                        newcomer);
+        votes = new Votes(
+                now.leads() && before.leads() && now.raftTerm() == before.raftTerm(),
+                now.raftTerm(),
+                applied.raftIndex(),
+                now.all(),
+                now.isSettled(),
+                newcomer);
     }
 
     private void lead(VoterConfiguration configuration, Membership membership) {
@@ -163,7 +158,8 @@ final class VoterReconciler {
         }
         isForgetting = isMissing;
         return isForgetting
-                && nanoTime.getAsLong() - forgettingSinceNanos > patience.pause().toNanos();
+                && nanoTime.getAsLong() - forgettingSinceNanos
+                        > patience.pause().toNanos();
     }
 
     private void hasten(Step current, Set<MemberId> leaving, Membership membership) {
@@ -185,39 +181,29 @@ final class VoterReconciler {
         }
     }
 
-    private void dismiss(
-            VoterConfiguration configuration, Set<MemberId> leaving, Set<MemberId> staying) {
+    private void dismiss(VoterConfiguration configuration, Set<MemberId> leaving, Set<MemberId> staying) {
         if (leaving.contains(self)) {
             log.info("this member was removed: handing the leadership over");
             begin("handing over", Optional.empty(), cluster.handOver(staying));
         } else {
             MemberId first = leaving.stream().sorted().findFirst().orElseThrow();
             log.info("member {} was removed: taking its vote", first);
-            begin(
-                    "taking the vote of " + first,
-                    Optional.empty(),
-                    ratis.removeVoter(configuration.current(), first));
+            begin("taking the vote of " + first, Optional.empty(), ratis.removeVoter(configuration.current(), first));
         }
     }
 
     private void welcome(VoterConfiguration configuration, Membership membership) {
         // A member that fails again and again must not keep the others from their turn.
-        List<ClusterMember> inTurn =
-                membership.members().stream()
-                        .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
-                        .toList();
+        List<ClusterMember> inTurn = membership.members().stream()
+                .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
+                .toList();
         for (ClusterMember member : inTurn) {
             Optional<DataId> data = cluster.dataOf(member.id());
-            if (configuration.current().contains(member.id())
-                    || member.isLearner()
-                    || data.isEmpty()) {
+            if (configuration.current().contains(member.id()) || member.isLearner() || data.isEmpty()) {
                 continue;
             }
             if (member.data().isEmpty()) {
-                begin(
-                        "admitting " + member.id(),
-                        Optional.empty(),
-                        cluster.admit(member.id(), data.get()));
+                begin("admitting " + member.id(), Optional.empty(), cluster.admit(member.id(), data.get()));
                 return;
             }
             if (member.data().equals(data)) {
@@ -235,14 +221,13 @@ final class VoterReconciler {
     private void begin(String what, Optional<MemberId> newcomer, CompletableFuture<?> future) {
         step = new Step(newcomer, future, nanoTime.getAsLong());
         isForgetting = false;
-        var _ =
-                future.whenComplete((done, failure) -> {
-                    if (failure != null) {
-                        log.info("{} did not succeed: {}", what, failure.getMessage());
-                    } else {
-                        log.debug("{} succeeded", what);
-                    }
-                });
+        var _ = future.whenComplete((done, failure) -> {
+            if (failure != null) {
+                log.info("{} did not succeed: {}", what, failure.getMessage());
+            } else {
+                log.debug("{} succeeded", what);
+            }
+        });
     }
 
     /** The step under way. */
@@ -262,8 +247,7 @@ final class VoterReconciler {
         }
 
         /** Whether the step is over. A failed one stays for a while, so that it is not tried again at once. */
-        boolean isOver(
-                long now, VoterConfiguration configuration, MembershipLimits.Patience patience) {
+        boolean isOver(long now, VoterConfiguration configuration, MembershipLimits.Patience patience) {
             if (!future.isDone()) {
                 return false;
             }

@@ -98,10 +98,9 @@ final class LogSender extends LogAppenderBase {
         Sent(int round, AppendEntriesRequestProto request) {
             this.round = round;
             this.content = request.toByteArray();
-            this.firstIndex =
-                    request.getEntriesCount() == 0
-                            ? RaftLog.INVALID_LOG_INDEX
-                            : request.getEntries(0).getIndex();
+            this.firstIndex = request.getEntriesCount() == 0
+                    ? RaftLog.INVALID_LOG_INDEX
+                    : request.getEntries(0).getIndex();
         }
 
         boolean isHeartbeat() {
@@ -246,7 +245,8 @@ final class LogSender extends LogAppenderBase {
             return null;
         }
         // An answer under way asks again.
-        boolean isCommitDue = unanswered.isEmpty() && commits.isDue(getFollower().getCommitIndex());
+        boolean isCommitDue =
+                unanswered.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
         }
@@ -273,10 +273,9 @@ final class LogSender extends LogAppenderBase {
         if (!sent.isHeartbeat()) {
             parts.measurements().appendSent(parts.member(), content.length);
         }
-        var _ =
-                parts.link()
-                        .call(PeerCalls.APPEND, content)
-                        .whenComplete((reply, failure) -> answered(sent, reply, failure));
+        var _ = parts.link()
+                .call(PeerCalls.APPEND, content)
+                .whenComplete((reply, failure) -> answered(sent, reply, failure));
     }
 
     private void answered(Sent sent, byte @Nullable [] content, @Nullable Throwable failure) {
@@ -378,8 +377,7 @@ final class LogSender extends LogAppenderBase {
     private boolean isTaken(InstallSnapshotRequestProto piece)
             throws InterruptedException, ExecutionException, InvalidProtocolBufferException {
         getFollower().updateLastRpcSendTime(false);
-        CompletableFuture<byte[]> answer =
-                parts.link().call(PeerCalls.SNAPSHOT, piece.toByteArray());
+        CompletableFuture<byte[]> answer = parts.link().call(PeerCalls.SNAPSHOT, piece.toByteArray());
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(answer.get());
         getFollower().updateLastRpcResponseTime();
         return switch (reply.getResult()) {

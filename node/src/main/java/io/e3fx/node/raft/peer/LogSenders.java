@@ -48,13 +48,11 @@ public final class LogSenders {
     /** A sender to a follower; Ratis starts and stops it. */
     LogSender open(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         MemberId member = RatisPeers.memberId(follower.getId()).orElseThrow();
-        LogSender sender =
-                new LogSender(
-                        server,
-                        state,
-                        follower,
-                        new LogSender.Parts(
-                                member, network.link(member), pace, measurements, this::closed));
+        LogSender sender = new LogSender(
+                server,
+                state,
+                follower,
+                new LogSender.Parts(member, network.link(member), pace, measurements, this::closed));
         byFollower.put(member, sender);
         return sender;
     }
@@ -81,13 +79,11 @@ public final class LogSenders {
 
     private static Optional<RaftDetails.Follower> details(FollowerInfo follower) {
         return RatisPeers.memberId(follower.getId())
-                .map(id ->
-                        new RaftDetails.Follower(
-                                id,
-                                follower.getNextIndex(),
-                                follower.getMatchIndex(),
-                                Duration.ofMillis(
-                                        follower.getLastRpcResponseTime().elapsedTimeMs())));
+                .map(id -> new RaftDetails.Follower(
+                        id,
+                        follower.getNextIndex(),
+                        follower.getMatchIndex(),
+                        Duration.ofMillis(follower.getLastRpcResponseTime().elapsedTimeMs())));
     }
 
     /**

@@ -110,53 +110,43 @@ public final class PeerCallHandler implements PeerServer.Service {
 
     @Override
     public CompletableFuture<byte[]> serve(int kind, byte[] content) throws IOException {
-        CompletableFuture<byte[]> answer =
-                switch (kind) {
-                    case PeerCalls.VOTE -> {
-                        var vote = RequestVoteRequestProto.parseFrom(content);
-                        check(vote.getServerRequest());
-                        yield done(ratis.requestVote(vote));
-                    }
-                    case PeerCalls.APPEND -> append(content);
-                    case PeerCalls.SNAPSHOT -> {
-                        var piece = InstallSnapshotRequestProto.parseFrom(input(content));
-                        check(piece.getServerRequest());
-                        yield done(ratis.installSnapshot(piece));
-                    }
-                    case PeerCalls.STAND -> {
-                        var order = StartLeaderElectionRequestProto.parseFrom(content);
-                        check(order.getServerRequest());
-                        yield done(ratis.startLeaderElection(order));
-                    }
-                    case PeerCalls.PROPOSE -> propose(content);
-                    case PeerCalls.HAND_OVER ->
-                            leader.handOver(new MemberId(numberOfCluster(content)))
-                                    .thenApply(_ -> new byte[0]);
-                    case PeerCalls.INTRODUCE ->
-                            host.meet(introduced(content)).thenApply(View::toBytes);
-                    case PeerCalls.TERM -> {
-                        introduced(content);
-                        yield CompletableFuture.completedFuture(host.term().toBytes());
-                    }
-                    case PeerCalls.READ_INDEX -> {
-                        MemberId follower = introduced(content).from();
-                        yield leader.readIndex(follower).thenApply(PeerCallHandler::number);
-                    }
-                    case PeerCalls.RENEW_LEASE ->
-                            leader.leases()
-                                    .renew(numberOfCluster(content))
-                                    .thenApply(PeerCallHandler::time);
-                    case PeerCalls.LEASE_TIME_LEFT ->
-                            leader.leases()
-                                    .left(numberOfCluster(content))
-                                    .thenApply(PeerCallHandler::time);
-                    case PeerCalls.TELL ->
-                            CompletableFuture.completedFuture(
-                                    ClusterInfoCodec.encode(host.known()));
-                    default -> throw refused("no call of this version: " + kind);
-                };
-        return answer.exceptionallyCompose(
-                failure -> CompletableFuture.failedFuture(told(failure)));
+        CompletableFuture<byte[]> answer = switch (kind) {
+            case PeerCalls.VOTE -> {
+                var vote = RequestVoteRequestProto.parseFrom(content);
+                check(vote.getServerRequest());
+                yield done(ratis.requestVote(vote));
+            }
+            case PeerCalls.APPEND -> append(content);
+            case PeerCalls.SNAPSHOT -> {
+                var piece = InstallSnapshotRequestProto.parseFrom(input(content));
+                check(piece.getServerRequest());
+                yield done(ratis.installSnapshot(piece));
+            }
+            case PeerCalls.STAND -> {
+                var order = StartLeaderElectionRequestProto.parseFrom(content);
+                check(order.getServerRequest());
+                yield done(ratis.startLeaderElection(order));
+            }
+            case PeerCalls.PROPOSE -> propose(content);
+            case PeerCalls.HAND_OVER ->
+                leader.handOver(new MemberId(numberOfCluster(content))).thenApply(_ -> new byte[0]);
+            case PeerCalls.INTRODUCE -> host.meet(introduced(content)).thenApply(View::toBytes);
+            case PeerCalls.TERM -> {
+                introduced(content);
+                yield CompletableFuture.completedFuture(host.term().toBytes());
+            }
+            case PeerCalls.READ_INDEX -> {
+                MemberId follower = introduced(content).from();
+                yield leader.readIndex(follower).thenApply(PeerCallHandler::number);
+            }
+            case PeerCalls.RENEW_LEASE ->
+                leader.leases().renew(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+            case PeerCalls.LEASE_TIME_LEFT ->
+                leader.leases().left(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+            case PeerCalls.TELL -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
+            default -> throw refused("no call of this version: " + kind);
+        };
+        return answer.exceptionallyCompose(failure -> CompletableFuture.failedFuture(told(failure)));
     }
 
     private CompletableFuture<byte[]> append(byte[] content) throws IOException {
@@ -184,8 +174,7 @@ public final class PeerCallHandler implements PeerServer.Service {
             throw refused("this is member " + host.member());
         }
         MemberId sender =
-                MemberId.parse(request.getRequestorId().toStringUtf8())
-                        .orElseThrow(() -> refused("not from a member"));
+                MemberId.parse(request.getRequestorId().toStringUtf8()).orElseThrow(() -> refused("not from a member"));
         Optional<String> refusal = host.refusal(sender);
         if (refusal.isPresent()) {
             throw refused(refusal.get());
@@ -234,8 +223,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     }
 
     private void checkCluster(byte[] content) throws PeerException {
-        if (content.length < Long.BYTES
-                || ByteBuffer.wrap(content).getLong() != clusterId.value()) {
+        if (content.length < Long.BYTES || ByteBuffer.wrap(content).getLong() != clusterId.value()) {
             throw refused("not of this cluster");
         }
     }
@@ -255,9 +243,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     /** Turns a failure into the one that the caller hears: it says when the call was surely not done. */
     private static Throwable told(Throwable failure) {
         Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return cause instanceof NotCommittedException || cause instanceof NotPossibleException
                 ? new PeerException(Reason.NOT_DONE, String.valueOf(cause.getMessage()))
                 : cause;

@@ -65,21 +65,18 @@ public final class PeerLinks implements AutoCloseable {
      * NotCommittedException} when no member can have taken the batch.
      */
     public CompletableFuture<Void> propose(MemberId leader, byte[] batch) {
-        byte[] request =
-                ByteBuffer.allocate(Long.BYTES + batch.length)
-                        .putLong(clusterId.value())
-                        .put(batch)
-                        .array();
+        byte[] request = ByteBuffer.allocate(Long.BYTES + batch.length)
+                .putLong(clusterId.value())
+                .put(batch)
+                .array();
         // The caller bounds the time; a second clock would cost a thread's turn for each batch.
         return link(leader)
                 .call(PeerCalls.PROPOSE, request)
-                .exceptionallyCompose(failure ->
-                        CompletableFuture.failedFuture(
-                                isSurelyNotDone(failure)
-                                        ? new NotCommittedException(
-                                                "the member that was asked does not lead: "
-                                                        + failure.getMessage())
-                                        : failure))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        isSurelyNotDone(failure)
+                                ? new NotCommittedException(
+                                        "the member that was asked does not lead: " + failure.getMessage())
+                                : failure))
                 .thenApply(_ -> null);
     }
 
@@ -96,8 +93,7 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /** Asks a leader; see {@link PeerCalls#READ_INDEX}. */
-    public CompletableFuture<Long> readIndex(
-            MemberId leader, Introduction introduction, Duration most) {
+    public CompletableFuture<Long> readIndex(MemberId leader, Introduction introduction, Duration most) {
         return call(leader, PeerCalls.READ_INDEX, introduction.toBytes(), most)
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
@@ -119,10 +115,9 @@ public final class PeerLinks implements AutoCloseable {
 
     private CompletableFuture<Optional<Duration>> lease(MemberId leader, int kind, long lease) {
         return call(leader, kind, ofCluster(lease), attempt)
-                .thenApply(bytes ->
-                        bytes.length == 0
-                                ? Optional.empty()
-                                : Optional.of(Duration.ofMillis(ByteBuffer.wrap(bytes).getLong())));
+                .thenApply(bytes -> bytes.length == 0
+                        ? Optional.empty()
+                        : Optional.of(Duration.ofMillis(ByteBuffer.wrap(bytes).getLong())));
     }
 
     private byte[] ofCluster(long number) {
@@ -167,14 +162,10 @@ public final class PeerLinks implements AutoCloseable {
      */
     public CompletableFuture<Void> handOver(MemberId leader, MemberId member, Duration most) {
         return call(leader, PeerCalls.HAND_OVER, ofCluster(member.value()), most)
-                .exceptionallyCompose(failure ->
-                        CompletableFuture.failedFuture(
-                                isSurelyNotDone(failure)
-                                        ? new NotPossibleException(
-                                                String.valueOf(failure.getMessage()))
-                                        : new TimeoutException(
-                                                "the leader did not answer: "
-                                                        + failure.getMessage())))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        isSurelyNotDone(failure)
+                                ? new NotPossibleException(String.valueOf(failure.getMessage()))
+                                : new TimeoutException("the leader did not answer: " + failure.getMessage())))
                 .thenApply(_ -> null);
     }
 

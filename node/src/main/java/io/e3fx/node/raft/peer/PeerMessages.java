@@ -45,12 +45,11 @@ public final class PeerMessages {
         static Introduction of(byte[] bytes) {
             try {
                 ByteBuffer in = ByteBuffer.wrap(bytes);
-                Introduction introduction =
-                        new Introduction(
-                                new ClusterId(in.getLong()),
-                                new MemberId(in.getLong()),
-                                new DataId(in.getLong()),
-                                new MemberId(in.getLong()));
+                Introduction introduction = new Introduction(
+                        new ClusterId(in.getLong()),
+                        new MemberId(in.getLong()),
+                        new DataId(in.getLong()),
+                        new MemberId(in.getLong()));
                 end(in);
                 return introduction;
             } catch (BufferUnderflowException e) {
@@ -83,9 +82,7 @@ public final class PeerMessages {
         static Term of(byte[] bytes) {
             try {
                 ByteBuffer in = ByteBuffer.wrap(bytes);
-                Term term =
-                        new Term(
-                                new MemberId(in.getLong()), new DataId(in.getLong()), in.getLong());
+                Term term = new Term(new MemberId(in.getLong()), new DataId(in.getLong()), in.getLong());
                 end(in);
                 return term;
             } catch (BufferUnderflowException e) {
@@ -131,26 +128,24 @@ public final class PeerMessages {
     public record View(MemberId member, DataId data, int newest, Verdict verdict, Votes votes) {
         byte[] toBytes() {
             Set<MemberId> voters = votes.voters();
-            ByteBuffer out =
-                    ByteBuffer.allocate(3 + 6 * Long.BYTES + voters.size() * Long.BYTES)
-                            .putLong(member.value())
-                            .putLong(data.value())
-                            .put((byte) newest)
-                            .put(verdict.code)
-                            .put(flags())
-                            .putLong(votes.raftIndex())
-                            .putLong(votes.raftTerm())
-                            .putLong(votes.newcomer().map(MemberId::value).orElse(0L))
-                            .putLong(voters.size());
+            ByteBuffer out = ByteBuffer.allocate(3 + 6 * Long.BYTES + voters.size() * Long.BYTES)
+                    .putLong(member.value())
+                    .putLong(data.value())
+                    .put((byte) newest)
+                    .put(verdict.code)
+                    .put(flags())
+                    .putLong(votes.raftIndex())
+                    .putLong(votes.raftTerm())
+                    .putLong(votes.newcomer().map(MemberId::value).orElse(0L))
+                    .putLong(voters.size());
             voters.stream().sorted().forEach(voter -> out.putLong(voter.value()));
             return out.array();
         }
 
         private byte flags() {
-            return (byte)
-                    ((votes.leads() ? LEADS : 0)
-                            | (votes.isSettled() ? SETTLED : 0)
-                            | (votes.newcomer().isPresent() ? HAS_NEWCOMER : 0));
+            return (byte) ((votes.leads() ? LEADS : 0)
+                    | (votes.isSettled() ? SETTLED : 0)
+                    | (votes.newcomer().isPresent() ? HAS_NEWCOMER : 0));
         }
 
         /**
@@ -175,16 +170,13 @@ public final class PeerMessages {
                     voters.add(new MemberId(in.getLong()));
                 }
                 end(in);
-                Votes votes =
-                        new Votes(
-                                (flags & LEADS) != 0,
-                                raftTerm,
-                                raftIndex,
-                                voters,
-                                (flags & SETTLED) != 0,
-                                (flags & HAS_NEWCOMER) == 0
-                                        ? Optional.empty()
-                                        : Optional.of(newcomer));
+                Votes votes = new Votes(
+                        (flags & LEADS) != 0,
+                        raftTerm,
+                        raftIndex,
+                        voters,
+                        (flags & SETTLED) != 0,
+                        (flags & HAS_NEWCOMER) == 0 ? Optional.empty() : Optional.of(newcomer));
                 return new View(member, data, newest, verdict, votes);
             } catch (BufferUnderflowException e) {
                 throw new CorruptDataException("a view that ends too early", e);

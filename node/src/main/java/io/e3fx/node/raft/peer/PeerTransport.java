@@ -56,13 +56,11 @@ public final class PeerTransport implements RpcType {
         /** Called once, while Ratis' server is built. */
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
-            return new RaftRpc(
-                    parts, new SerialFollower(server), new FirstElection(server.getProperties()));
+            return new RaftRpc(parts, new SerialFollower(server), new FirstElection(server.getProperties()));
         }
 
         @Override
-        public LogAppender newLogAppender(
-                RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+        public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             return parts.senders().open(server, state, follower);
         }
     }

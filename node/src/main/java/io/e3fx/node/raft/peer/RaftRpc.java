@@ -44,9 +44,7 @@ final class RaftRpc implements RaftServerRpc {
      */
     RaftRpc(PeerTransport.Parts parts, SerialFollower follower, FirstElection first) {
         this.parts = parts;
-        this.votes =
-                new VoteRequests(
-                        this::sendVote, parts.candidacy(), first, follower::prepareElection);
+        this.votes = new VoteRequests(this::sendVote, parts.candidacy(), first, follower::prepareElection);
         this.server = parts.server().apply(follower);
     }
 
@@ -79,8 +77,7 @@ final class RaftRpc implements RaftServerRpc {
     public void addRaftPeers(Collection<RaftPeer> peers) {
         for (RaftPeer peer : peers) {
             Optional<MemberId> member = RatisPeers.memberId(peer.getId());
-            member.ifPresent(id ->
-                    parts.network().remember(id, new MemberUrl("http://" + peer.getAddress())));
+            member.ifPresent(id -> parts.network().remember(id, new MemberUrl("http://" + peer.getAddress())));
         }
     }
 
@@ -95,24 +92,19 @@ final class RaftRpc implements RaftServerRpc {
     }
 
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(
-                call(request.getServerRequest(), PeerCalls.VOTE, request));
+        return RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
     }
 
     @Override
-    public StartLeaderElectionReplyProto startLeaderElection(
-            StartLeaderElectionRequestProto request) throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(
-                call(request.getServerRequest(), PeerCalls.STAND, request));
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.STAND, request));
     }
 
-    private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request)
-            throws IOException {
-        MemberId member =
-                MemberId.parse(header.getReplyId().toStringUtf8())
-                        .orElseThrow(() -> new IOException("not for a member"));
-        CompletableFuture<byte[]> answer =
-                parts.links().call(member, kind, request.toByteArray(), LONGEST);
+    private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request) throws IOException {
+        MemberId member = MemberId.parse(header.getReplyId().toStringUtf8())
+                .orElseThrow(() -> new IOException("not for a member"));
+        CompletableFuture<byte[]> answer = parts.links().call(member, kind, request.toByteArray(), LONGEST);
         try {
             return answer.get();
         } catch (ExecutionException e) {

@@ -23,8 +23,7 @@ import java.util.Optional;
  * @param timing how long things may take
  * @param heap the memory of this process, which bounds what is queued and kept
  */
-public record RaftSettings(
-        Self self, Cluster cluster, Port port, Storage storage, Timing timing, Heap heap) {
+public record RaftSettings(Self self, Cluster cluster, Port port, Storage storage, Timing timing, Heap heap) {
     /**
      * The peer port.
      *
@@ -32,8 +31,7 @@ public record RaftSettings(
      * @param tls how members speak TLS with each other; empty when they do not
      * @param faults the faults between members; empty when this member takes no such orders
      */
-    public record Port(
-            List<InetSocketAddress> listen, Optional<PeerTls> tls, Optional<Faults> faults) {
+    public record Port(List<InetSocketAddress> listen, Optional<PeerTls> tls, Optional<Faults> faults) {
         public Port {
             listen = List.copyOf(listen);
             if (listen.isEmpty()) {
@@ -89,8 +87,7 @@ public record RaftSettings(
      * @param snapshotEntries a snapshot is taken after this many entries
      * @param keptSnapshots how many of the newest snapshots are kept, from 1 on
      */
-    public record Storage(
-            Path log, Path snapshots, Path peers, long snapshotEntries, int keptSnapshots) {}
+    public record Storage(Path log, Path snapshots, Path peers, long snapshotEntries, int keptSnapshots) {}
 
     /**
      * How long things may take.

@@ -24,19 +24,15 @@ final class AdminFaultsWireTest extends WireTest {
 
         order("POST", FAULTS + "?effect=drop&lastingMillis=60000");
         order("POST", FAULTS + "?effect=refuse&peer=ABC&direction=in&lastingMillis=60000");
-        Answer shown =
-                order(
-                        "POST",
-                        FAULTS + "?effect=delay&delayMillis=20&direction=out&lastingMillis=1000");
+        Answer shown = order("POST", FAULTS + "?effect=delay&delayMillis=20&direction=out&lastingMillis=1000");
 
         assertThat(shown.status()).isEqualTo(200);
         assertThat(shown.body())
-                .matches(
-                        "\\{\"faults\":\\["
-                                + "\\{\"effect\":\"drop\",\"direction\":\"both\",\"remainingMillis\":5\\d{4}},"
-                                + "\\{\"effect\":\"refuse\",\"peer\":\"abc\",\"direction\":\"in\",\"remainingMillis\":5\\d{4}},"
-                                + "\\{\"effect\":\"delay\",\"delayMillis\":20,\"direction\":\"out\",\"remainingMillis\":\\d{1,3}}"
-                                + "],\"clockShiftMillis\":0}");
+                .matches("\\{\"faults\":\\["
+                        + "\\{\"effect\":\"drop\",\"direction\":\"both\",\"remainingMillis\":5\\d{4}},"
+                        + "\\{\"effect\":\"refuse\",\"peer\":\"abc\",\"direction\":\"in\",\"remainingMillis\":5\\d{4}},"
+                        + "\\{\"effect\":\"delay\",\"delayMillis\":20,\"direction\":\"out\",\"remainingMillis\":\\d{1,3}}"
+                        + "],\"clockShiftMillis\":0}");
         assertThat(order("DELETE", FAULTS).body()).isEqualTo(NONE);
         assertThat(node.faults().traffic().active()).isEmpty();
     }
@@ -49,9 +45,7 @@ final class AdminFaultsWireTest extends WireTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     faults?lastingMillis=5, 'effect is drop, delay or refuse'
                     faults?effect=explode&lastingMillis=5, 'effect is drop, delay or refuse'
                     faults?effect=drop, lastingMillis is a number from 1 to 3600000
@@ -75,7 +69,8 @@ final class AdminFaultsWireTest extends WireTest {
 
     @Test
     void itIsForThoseWithTheTokenAndByTheRightMethods() throws IOException {
-        assertThat(client.send("POST", CLOCK + "?shiftMillis=5").answer().status()).isEqualTo(401);
+        assertThat(client.send("POST", CLOCK + "?shiftMillis=5").answer().status())
+                .isEqualTo(401);
         assertThat(client.send("DELETE", FAULTS).answer().status()).isEqualTo(401);
         assertThat(order("PUT", FAULTS).status()).isEqualTo(405);
         assertThat(order("GET", CLOCK).status()).isEqualTo(405);
@@ -89,8 +84,7 @@ final class AdminFaultsWireTest extends WireTest {
                 Answer answer = other.send("POST", path, TOKEN).answer();
                 assertThat(answer.status()).isEqualTo(409);
                 assertThat(answer.body())
-                        .isEqualTo(
-                                "{\"message\":\"this member was started without --fault-injection\"}");
+                        .isEqualTo("{\"message\":\"this member was started without --fault-injection\"}");
             }
         }
     }

@@ -30,15 +30,14 @@ final class AdminWireTest extends WireTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
         assertThat(answer.body())
-                .matches(
-                        "\\{\"member\":\"8e9e05c52164694d\",\"role\":\"leader\","
-                                + "\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1,\"leaderSince\":\"[^\"]+Z\","
-                                + "\"leaderChanges\":2,\"uptimeMillis\":\\d+,\"etcdIndex\":3,"
-                                + "\"log\":\\{\"firstIndex\":1,\"lastIndex\":12,\"flushedIndex\":11,"
-                                + "\"committedIndex\":10,\"appliedIndex\":3,\"snapshotIndex\":5},"
-                                + "\"proposals\":\\{\"pending\":3,\"failed\":4},"
-                                + "\"followers\":\\[\\{\"member\":\"abc\",\"nextIndex\":13,\"matchIndex\":12,"
-                                + "\"sinceAnswerMillis\":7}]}");
+                .matches("\\{\"member\":\"8e9e05c52164694d\",\"role\":\"leader\","
+                        + "\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1,\"leaderSince\":\"[^\"]+Z\","
+                        + "\"leaderChanges\":2,\"uptimeMillis\":\\d+,\"etcdIndex\":3,"
+                        + "\"log\":\\{\"firstIndex\":1,\"lastIndex\":12,\"flushedIndex\":11,"
+                        + "\"committedIndex\":10,\"appliedIndex\":3,\"snapshotIndex\":5},"
+                        + "\"proposals\":\\{\"pending\":3,\"failed\":4},"
+                        + "\"followers\":\\[\\{\"member\":\"abc\",\"nextIndex\":13,\"matchIndex\":12,"
+                        + "\"sinceAnswerMillis\":7}]}");
     }
 
     @ParameterizedTest
@@ -68,7 +67,8 @@ final class AdminWireTest extends WireTest {
         for (int i = 0; i < InMemoryNode.TOKEN.length(); i++) {
             StringBuilder wrong = new StringBuilder(InMemoryNode.TOKEN);
             wrong.setCharAt(i, 'x');
-            Answer answer = client.send("GET", RAFT, "Authorization: Bearer " + wrong).answer();
+            Answer answer =
+                    client.send("GET", RAFT, "Authorization: Bearer " + wrong).answer();
             assertThat(answer.status()).isEqualTo(401);
         }
     }
@@ -87,15 +87,13 @@ final class AdminWireTest extends WireTest {
             Answer answer = client.send(method, RAFT, TOKEN, header).answer();
             assertThat(answer.status()).isEqualTo(403);
             assertThat(answer.headers())
-                    .doesNotContainKeys(
-                            "Access-Control-Allow-Origin", "Access-Control-Allow-Headers");
+                    .doesNotContainKeys("Access-Control-Allow-Origin", "Access-Control-Allow-Headers");
         }
     }
 
     @Test
     void answersCarryNoCorsHeaders() throws IOException {
-        assertThat(client.send("GET", RAFT, TOKEN).answer().headers())
-                .doesNotContainKey("Access-Control-Allow-Origin");
+        assertThat(client.send("GET", RAFT, TOKEN).answer().headers()).doesNotContainKey("Access-Control-Allow-Origin");
     }
 
     @Test
@@ -137,13 +135,11 @@ final class AdminWireTest extends WireTest {
         Answer answer = client.send("POST", LEADER, TOKEN).answer();
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1}");
-        assertThat(node.administration().madeLeader())
-                .isEqualTo(MemberId.parse("8e9e05c52164694d"));
+        assertThat(node.administration().madeLeader()).isEqualTo(MemberId.parse("8e9e05c52164694d"));
 
-        assertThat(
-                        client.send("POST", LEADER + "?member=8E9E05C52164694D", TOKEN)
-                                .answer()
-                                .status())
+        assertThat(client.send("POST", LEADER + "?member=8E9E05C52164694D", TOKEN)
+                        .answer()
+                        .status())
                 .isEqualTo(200);
     }
 
@@ -163,8 +159,7 @@ final class AdminWireTest extends WireTest {
     void aSnapshotIsTakenAndItsIndexTold() throws IOException {
         Answer answer = client.send("POST", SNAPSHOT, TOKEN).answer();
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body())
-                .isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd/a \\\"b\\\".snap\"}");
+        assertThat(answer.body()).isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd/a \\\"b\\\".snap\"}");
     }
 
     @Test
@@ -208,15 +203,15 @@ final class AdminWireTest extends WireTest {
 
     private int statusAs(String userAndPassword) throws IOException {
         String encoded = Base64.getEncoder().encodeToString(userAndPassword.getBytes(UTF_8));
-        return client.send("GET", RAFT, "Authorization: Basic " + encoded).answer().status();
+        return client.send("GET", RAFT, "Authorization: Basic " + encoded)
+                .answer()
+                .status();
     }
 
     private void put(String path, String json) throws IOException {
-        Answer answer =
-                client.sendRaw(
-                                "PUT %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s"
-                                        .formatted(path, json.length(), json))
-                        .answer();
+        Answer answer = client.sendRaw("PUT %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s"
+                        .formatted(path, json.length(), json))
+                .answer();
         assertThat(answer.status()).isEqualTo(201);
     }
 }

@@ -18,9 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ApiServerTest {
-    private static final String MEMBER =
-            "{\"id\":\"8e9e05c52164694d\",\"name\":\"default\","
-                    + "\"peerURLs\":[\"http://localhost:2380\"],\"clientURLs\":[\"http://127.0.0.1:0\"]}";
+    private static final String MEMBER = "{\"id\":\"8e9e05c52164694d\",\"name\":\"default\","
+            + "\"peerURLs\":[\"http://localhost:2380\"],\"clientURLs\":[\"http://127.0.0.1:0\"]}";
 
     @Test
     void membersAreListedAndTheLeaderIsOneOfThem() throws IOException {
@@ -31,10 +30,8 @@ final class ApiServerTest {
             assertThat(list.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
             assertThat(list.header("X-Etcd-Index")).isEqualTo("absent");
             assertThat(client.send("GET", "/v2/members/").answer().body()).isEqualTo(list.body());
-            assertThat(client.send("GET", "/v2/members/leader").answer().body())
-                    .isEqualTo(MEMBER + "\n");
-            assertThat(client.send("GET", "/v2/machines").answer().body())
-                    .isEqualTo("http://127.0.0.1:0");
+            assertThat(client.send("GET", "/v2/members/leader").answer().body()).isEqualTo(MEMBER + "\n");
+            assertThat(client.send("GET", "/v2/machines").answer().body()).isEqualTo("http://127.0.0.1:0");
 
             node.consensus().loseLeader();
             Answer noLeader = client.send("GET", "/v2/members/leader").answer();
@@ -56,8 +53,7 @@ final class ApiServerTest {
             Answer bad = client.send("GET", "/health").answer();
             assertThat(bad.status()).isEqualTo(503);
             assertThat(bad.body())
-                    .isEqualTo(
-                            "{\"health\":\"false\",\"reason\":\"RANGE ERROR:etcdserver: request timed out\"}\n");
+                    .isEqualTo("{\"health\":\"false\",\"reason\":\"RANGE ERROR:etcdserver: request timed out\"}\n");
 
             node.consensus().loseLeader();
             assertThat(client.send("GET", "/health").answer().status()).isEqualTo(503);
@@ -71,12 +67,11 @@ final class ApiServerTest {
             assertThat(client.send("GET", "/version").answer().body())
                     .isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
             assertThat(client.send("GET", "/v2/stats/self").answer().body())
-                    .matches(
-                            "\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\","
-                                    + "\"state\":\"StateLeader\",\"startTime\":\"[-0-9T:.]+Z\","
-                                    + "\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","
-                                    + "\"uptime\":\"[0-9.mµns]+\",\"startTime\":\"[-0-9T:.]+Z\"},"
-                                    + "\"recvAppendRequestCnt\":0,\"sendAppendRequestCnt\":0}");
+                    .matches("\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\","
+                            + "\"state\":\"StateLeader\",\"startTime\":\"[-0-9T:.]+Z\","
+                            + "\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","
+                            + "\"uptime\":\"[0-9.mµns]+\",\"startTime\":\"[-0-9T:.]+Z\"},"
+                            + "\"recvAppendRequestCnt\":0,\"sendAppendRequestCnt\":0}");
         }
     }
 
@@ -93,8 +88,7 @@ final class ApiServerTest {
                 "POST /health GET",
                 "POST /debug/vars GET",
             })
-    void otherMethodsAreNotAllowed(String method, String target, String allowed)
-            throws IOException {
+    void otherMethodsAreNotAllowed(String method, String target, String allowed) throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
             Answer answer = client.send(method, target).head();
@@ -122,8 +116,7 @@ final class ApiServerTest {
                 RawClient client = new RawClient(node.port())) {
             String value = "x".repeat(1000);
             for (int i = 0; i < 2000; i++) {
-                client.sendForm(
-                        "PUT", "/v2/keys/d/k" + i + "?noValueOnSuccess=1", "value=" + value);
+                client.sendForm("PUT", "/v2/keys/d/k" + i + "?noValueOnSuccess=1", "value=" + value);
                 assertThat(client.answer().status()).isEqualTo(201);
             }
 

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 final class BodyMemoryTest {
     private static final int ROOM = 100_000;
     private static final String LONG = "value=" + "x".repeat(60_000);
-    private static final String NO_ROOM =
-            """
+    private static final String NO_ROOM = """
             {"errorCode":300,"message":"Raft Internal Error","cause":"too many long requests at a time: try again","index":0}
             """;
 
@@ -28,10 +27,7 @@ final class BodyMemoryTest {
     @BeforeEach
     void start() throws IOException {
         ApiLimits usual = ApiLimits.DEFAULT;
-        node =
-                InMemoryNode.start(
-                        new ApiLimits(ROOM, usual.head(), usual.idle(), usual.rpc()),
-                        V2Limits.DEFAULT);
+        node = InMemoryNode.start(new ApiLimits(ROOM, usual.head(), usual.idle(), usual.rpc()), V2Limits.DEFAULT);
         first = new RawClient(node.port());
         second = new RawClient(node.port());
     }
@@ -51,13 +47,11 @@ final class BodyMemoryTest {
         assertThat(second.sendForm("PUT", "/v2/keys/short", shortForm).answer().status())
                 .isEqualTo(201);
         String json = "{\"user\":\"ann\",\"password\":\"" + "x".repeat(60_000) + "\"}";
-        Answer refused =
-                second.send("PUT", "/v2/auth/users/ann", "Content-Length: " + json.length())
-                        .sendRaw(json)
-                        .answer();
+        Answer refused = second.send("PUT", "/v2/auth/users/ann", "Content-Length: " + json.length())
+                .sendRaw(json)
+                .answer();
         assertThat(refused.status()).isEqualTo(503);
-        assertThat(refused.body())
-                .isEqualTo("{\"message\":\"too many long requests at a time: try again\"}");
+        assertThat(refused.body()).isEqualTo("{\"message\":\"too many long requests at a time: try again\"}");
 
         first.sendRaw(LONG.substring(50_000));
         assertThat(first.answer().status()).isEqualTo(201);
@@ -87,7 +81,8 @@ final class BodyMemoryTest {
     @Test
     void aBodyThatIsTooLongGivesItsRoomBackAtOnce() throws IOException {
         String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().bytes());
-        assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).answer().status()).isEqualTo(500);
+        assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).answer().status())
+                .isEqualTo(500);
         assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).answer().status()).isEqualTo(201);
     }
 
@@ -112,12 +107,11 @@ final class BodyMemoryTest {
     }
 
     private void sendHalf() throws IOException {
-        first.sendRaw(
-                "PUT /v2/keys/first HTTP/1.1\r\nHost: x\r\n"
-                        + "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: "
-                        + LONG.length()
-                        + "\r\n\r\n"
-                        + LONG.substring(0, 50_000));
+        first.sendRaw("PUT /v2/keys/first HTTP/1.1\r\nHost: x\r\n"
+                + "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: "
+                + LONG.length()
+                + "\r\n\r\n"
+                + LONG.substring(0, 50_000));
     }
 
     /** Sends a long form again and again until it is answered so. */

@@ -30,17 +30,14 @@ final class EchoServer implements AutoCloseable {
     EchoServer(int framesPerSecond, Duration idle, Optional<ServerTls> tls) throws IOException {
         RequestBody.Bounds json = new RequestBody.Bounds(REQUEST_BYTES, 10 * REQUEST_BYTES);
         RpcLimits rpc = new RpcLimits(REQUEST_BYTES, json, 1_000, framesPerSecond);
-        var listener =
-                new ApiSettings.Listener(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls);
-        server =
-                new ApiServer(
-                        new ApiSettings(List.of(listener), List.of(), ApiSettings.Access.DEFAULT),
-                        new ApiLimits(1 << 20, ApiLimits.DEFAULT.head(), idle, rpc),
-                        MemberCounters.startingAt(ReadCounts.Reading.NONE, InstantSource.system())
-                                .metrics(),
-                        List.of(),
-                        new Rpcs(service.methods()));
+        var listener = new ApiSettings.Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls);
+        server = new ApiServer(
+                new ApiSettings(List.of(listener), List.of(), ApiSettings.Access.DEFAULT),
+                new ApiLimits(1 << 20, ApiLimits.DEFAULT.head(), idle, rpc),
+                MemberCounters.startingAt(ReadCounts.Reading.NONE, InstantSource.system())
+                        .metrics(),
+                List.of(),
+                new Rpcs(service.methods()));
         server.start();
     }
 

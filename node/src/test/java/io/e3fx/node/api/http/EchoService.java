@@ -30,11 +30,7 @@ final class EchoService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                Rpc.unary(
-                        "/test.Echo/Once",
-                        List.of("echo/once"),
-                        RangeRequest.getDefaultInstance(),
-                        this::once),
+                Rpc.unary("/test.Echo/Once", List.of("echo/once"), RangeRequest.getDefaultInstance(), this::once),
                 Rpc.serverStreaming(
                         "/test.Echo/Count",
                         List.of("echo/count"),
@@ -62,10 +58,9 @@ final class EchoService {
     /** An answer with the key and a value of so many bytes. */
     static RangeResponse response(ByteString key, long bytes) {
         return RangeResponse.newBuilder()
-                .addKvs(
-                        KeyValue.newBuilder()
-                                .setKey(key)
-                                .setValue(ByteString.copyFrom(new byte[Math.toIntExact(bytes)])))
+                .addKvs(KeyValue.newBuilder()
+                        .setKey(key)
+                        .setValue(ByteString.copyFrom(new byte[Math.toIntExact(bytes)])))
                 .setCount(1)
                 .build();
     }
@@ -101,8 +96,9 @@ final class EchoService {
                 return new Next.End<>(refuses ? REFUSAL : CallStatus.OK);
             }
             made.incrementAndGet();
-            return new Next.Answer<>(
-                    response(ByteString.EMPTY, BYTES).toBuilder().setCount(next++).build());
+            return new Next.Answer<>(response(ByteString.EMPTY, BYTES).toBuilder()
+                    .setCount(next++)
+                    .build());
         }
 
         @Override
@@ -135,15 +131,12 @@ final class EchoService {
         public Next<WatchResponse> next() {
             WatchCreateRequest request = open.poll();
             if (request != null) {
-                return new Next.Answer<>(
-                        WatchResponse.newBuilder()
-                                .setWatchId(request.getWatchId())
-                                .setCreated(true)
-                                .build());
+                return new Next.Answer<>(WatchResponse.newBuilder()
+                        .setWatchId(request.getWatchId())
+                        .setCreated(true)
+                        .build());
             }
-            return heardAll && endsWithClient
-                    ? new Next.End<>(CallStatus.OK)
-                    : new Next.Nothing<>();
+            return heardAll && endsWithClient ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
         }
 
         @Override

@@ -45,8 +45,7 @@ class GatewayWireTest {
     void anAnswerHasEtcdsFormAndHeaders() throws Exception {
         Answer answer = post("echo/once", "{\"key\":\"YQ==\",\"limit\":\"3\"}");
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body())
-                .isEqualTo("{\"kvs\":[{\"key\":\"YQ==\",\"value\":\"AAAA\"}],\"count\":\"1\"}");
+        assertThat(answer.body()).isEqualTo("{\"kvs\":[{\"key\":\"YQ==\",\"value\":\"AAAA\"}],\"count\":\"1\"}");
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
         assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
         assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("*");
@@ -89,8 +88,7 @@ class GatewayWireTest {
         Answer answer = post("echo/once", "{\"key\":\"" + base64("refuse") + "\"}");
         assertThat(answer.status()).isEqualTo(400);
         String text = "\"100 % zu sp\u00e4t\\n\"";
-        assertThat(answer.body())
-                .isEqualTo("{\"error\":" + text + ",\"message\":" + text + ",\"code\":11}");
+        assertThat(answer.body()).isEqualTo("{\"error\":" + text + ",\"message\":" + text + ",\"code\":11}");
         assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("absent");
     }
 
@@ -112,7 +110,9 @@ class GatewayWireTest {
     void theTokenComesInAHeader() throws Exception {
         String body = "{\"key\":\"" + base64("token") + "\"}";
         for (String header : new String[] {"Authorization: abc.1", "Authorization: Bearer abc.1"}) {
-            assertThat(client.sendJson("POST", "/v3/echo/once", body, header).answer().body())
+            assertThat(client.sendJson("POST", "/v3/echo/once", body, header)
+                            .answer()
+                            .body())
                     .contains("\"key\":\"" + base64("abc.1") + "\"");
         }
     }
@@ -128,14 +128,11 @@ class GatewayWireTest {
     void aStreamHasALineForEachAnswer() throws Exception {
         Answer answer = post("echo/count", "{\"limit\":2}");
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body().lines())
-                .hasSize(2)
-                .allMatch(line -> line.startsWith("{\"result\":{\"kvs\":["));
+        assertThat(answer.body().lines()).hasSize(2).allMatch(line -> line.startsWith("{\"result\":{\"kvs\":["));
 
         Answer refused = post("echo/count", "{\"key\":\"" + base64("refuse") + "\",\"limit\":1}");
         assertThat(refused.status()).isEqualTo(200);
-        assertThat(refused.body().lines().toList().getLast())
-                .startsWith("{\"error\":{\"code\":11,");
+        assertThat(refused.body().lines().toList().getLast()).startsWith("{\"error\":{\"code\":11,");
 
         Answer refusedAtOnce = post("echo/count", "{\"key\":\"" + base64("refuse") + "\"}");
         assertThat(refusedAtOnce.status()).isEqualTo(400);
@@ -145,15 +142,11 @@ class GatewayWireTest {
     @Test
     void eachResponseOfAnOpenStreamIsOneCompleteChunk() throws Exception {
         client.sendJson(
-                "POST",
-                "/v3/echo/stay",
-                "{\"create_request\":{\"watch_id\":7}}{\"create_request\":{\"watch_id\":8}}");
+                "POST", "/v3/echo/stay", "{\"create_request\":{\"watch_id\":7}}{\"create_request\":{\"watch_id\":8}}");
         client.head();
 
-        assertThat(client.chunk())
-                .isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
-        assertThat(client.chunk())
-                .isEqualTo("{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
+        assertThat(client.chunk()).isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
+        assertThat(client.chunk()).isEqualTo("{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
     }
 
     @Test
@@ -170,9 +163,7 @@ class GatewayWireTest {
     void anHttp10ClientGetsAStreamWithoutChunks() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream()
-                    .write(
-                            "POST /v3/echo/count HTTP/1.0\r\nContent-Length: 11\r\n\r\n{\"limit\":2}"
-                                    .getBytes(UTF_8));
+                    .write("POST /v3/echo/count HTTP/1.0\r\nContent-Length: 11\r\n\r\n{\"limit\":2}".getBytes(UTF_8));
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
 
             assertThat(response.substring(response.indexOf("\r\n\r\n") + 4).lines())
@@ -184,19 +175,15 @@ class GatewayWireTest {
     @Test
     void aStreamBothWaysTakesAllRequestsOfTheBody() throws Exception {
         Answer answer =
-                post(
-                        "echo/talk",
-                        "{\"create_request\":{\"watch_id\":7}}\n {\"createRequest\":{\"watchId\":\"8\"}}");
+                post("echo/talk", "{\"create_request\":{\"watch_id\":7}}\n {\"createRequest\":{\"watchId\":\"8\"}}");
         assertThat(answer.body())
-                .isEqualTo(
-                        "{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n"
-                                + "{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
+                .isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n"
+                        + "{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
     }
 
     @Test
     void whatCannotBeReadEndsTheRequestsOfAStreamBothWays() throws Exception {
-        Answer answer =
-                post("echo/talk", "{\"create_request\":{\"watch_id\":7}} {\"create_request\":");
+        Answer answer = post("echo/talk", "{\"create_request\":{\"watch_id\":7}} {\"create_request\":");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
     }
@@ -241,15 +228,15 @@ class GatewayWireTest {
     void behindTlsClientsMayChooseHttp2() throws Exception {
         var tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
         try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idle(), Optional.of(tls));
-                HttpClient http =
-                        HttpClient.newBuilder().sslContext(TestTls.client("client")).build()) {
+                HttpClient http = HttpClient.newBuilder()
+                        .sslContext(TestTls.client("client"))
+                        .build()) {
             URI uri = URI.create("https://localhost:" + secure.port() + "/v3/echo/once");
             for (HttpClient.Version version : HttpClient.Version.values()) {
-                HttpRequest request =
-                        HttpRequest.newBuilder(uri)
-                                .version(version)
-                                .POST(HttpRequest.BodyPublishers.ofString("{\"limit\":90000}"))
-                                .build();
+                HttpRequest request = HttpRequest.newBuilder(uri)
+                        .version(version)
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"limit\":90000}"))
+                        .build();
                 var answer = http.send(request, HttpResponse.BodyHandlers.ofString());
                 assertThat(answer.version()).isEqualTo(version);
                 assertThat(answer.body()).hasSizeGreaterThan(120_000);

@@ -58,19 +58,9 @@ class GoSyntaxTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, \\x00",
-        "27, \\x1b",
-        "127, \\x7f",
-        "128, \\u0080",
-        "160, \\u00a0",
-        "173, \\u00ad",
-        "195, \u00c3"
-    })
+    @CsvSource({"0, \\x00", "27, \\x1b", "127, \\x7f", "128, \\u0080", "160, \\u00a0", "173, \\u00ad", "195, \u00c3"})
     void bytesAreNamedAsTheCharactersOfTheirNumbers(int octet, String named) {
-        assertProblem(
-                String.valueOf((char) octet),
-                "invalid character '" + named + "' looking for beginning of value");
+        assertProblem(String.valueOf((char) octet), "invalid character '" + named + "' looking for beginning of value");
     }
 
     @Test

@@ -20,33 +20,26 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 
 /** grpc-java, which Ratis brings along, as a client of an {@link EchoServer}. */
 public final class GrpcClient implements AutoCloseable {
-    static final MethodDescriptor<RangeRequest, RangeResponse> ONCE =
-            method(
-                    "test.Echo/Once",
-                    MethodType.UNARY,
-                    RangeRequest.getDefaultInstance(),
-                    RangeResponse.getDefaultInstance());
-    static final MethodDescriptor<RangeRequest, RangeResponse> COUNT =
-            method(
-                    "test.Echo/Count",
-                    MethodType.SERVER_STREAMING,
-                    RangeRequest.getDefaultInstance(),
-                    RangeResponse.getDefaultInstance());
-    static final MethodDescriptor<WatchRequest, WatchResponse> TALK =
-            method(
-                    "test.Echo/Talk",
-                    MethodType.BIDI_STREAMING,
-                    WatchRequest.getDefaultInstance(),
-                    WatchResponse.getDefaultInstance());
+    static final MethodDescriptor<RangeRequest, RangeResponse> ONCE = method(
+            "test.Echo/Once", MethodType.UNARY, RangeRequest.getDefaultInstance(), RangeResponse.getDefaultInstance());
+    static final MethodDescriptor<RangeRequest, RangeResponse> COUNT = method(
+            "test.Echo/Count",
+            MethodType.SERVER_STREAMING,
+            RangeRequest.getDefaultInstance(),
+            RangeResponse.getDefaultInstance());
+    static final MethodDescriptor<WatchRequest, WatchResponse> TALK = method(
+            "test.Echo/Talk",
+            MethodType.BIDI_STREAMING,
+            WatchRequest.getDefaultInstance(),
+            WatchResponse.getDefaultInstance());
 
     private final ManagedChannel channel;
 
     public GrpcClient(int port) {
-        channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", port)
-                        .usePlaintext()
-                        .maxInboundMessageSize(Integer.MAX_VALUE)
-                        .build();
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .usePlaintext()
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build();
     }
 
     public static <Q extends Message, R extends Message> MethodDescriptor<Q, R> method(
@@ -76,8 +69,7 @@ public final class GrpcClient implements AutoCloseable {
         channel.shutdownNow();
     }
 
-    private record Marshaller<T extends Message>(T empty)
-            implements MethodDescriptor.Marshaller<T> {
+    private record Marshaller<T extends Message>(T empty) implements MethodDescriptor.Marshaller<T> {
         @Override
         public InputStream stream(T message) {
             return message.toByteString().newInput();

@@ -18,8 +18,7 @@ class GrpcFramesTest {
     void messagesAreWholeHoweverTheirBytesCome() {
         byte[] bytes = {0, 0, 0, 0, 3, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 5};
         for (int cut = 0; cut <= bytes.length; cut++) {
-            GrpcFrames frames =
-                    frames(Arrays.copyOf(bytes, cut), Arrays.copyOfRange(bytes, cut, bytes.length));
+            GrpcFrames frames = frames(Arrays.copyOf(bytes, cut), Arrays.copyOfRange(bytes, cut, bytes.length));
             assertThat(message(frames)).containsExactly(7, 8, 9);
             assertThat(message(frames)).isEmpty();
             assertThat(message(frames)).containsExactly(5);
@@ -36,10 +35,7 @@ class GrpcFramesTest {
     @Test
     void aPackedMessageNeedsAnEncoding() {
         assertThat(frames(new byte[] {1, 0, 0, 0, 1, 7}).next())
-                .isEqualTo(
-                        refused(
-                                StatusCode.INTERNAL,
-                                "grpc: compressed flag set with identity or empty encoding"));
+                .isEqualTo(refused(StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
     }
 
     @Test
@@ -54,15 +50,12 @@ class GrpcFramesTest {
     }
 
     private GrpcFrames frames(byte[]... parts) {
-        ByteBuffer[] buffers =
-                Arrays.stream(parts).map(ByteBuffer::wrap).toArray(ByteBuffer[]::new);
+        ByteBuffer[] buffers = Arrays.stream(parts).map(ByteBuffer::wrap).toArray(ByteBuffer[]::new);
         return new GrpcFrames(Content.Source.from(buffers), Compression.NONE, LIMIT, memory);
     }
 
     private static byte[] message(GrpcFrames frames) {
-        return frames.next() instanceof Heard.Message<byte[]>(byte[] bytes)
-                ? bytes
-                : "no message".getBytes();
+        return frames.next() instanceof Heard.Message<byte[]>(byte[] bytes) ? bytes : "no message".getBytes();
     }
 
     private static Heard<byte[]> refused(StatusCode code, String text) {

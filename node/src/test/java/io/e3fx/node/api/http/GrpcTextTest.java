@@ -15,14 +15,7 @@ class GrpcTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "1H, PT1H",
-        "2M, PT2M",
-        "3S, PT3S",
-        "4m, PT0.004S",
-        "5u, PT0.000005S",
-        "99999999n, PT0.099999999S"
-    })
+    @CsvSource({"1H, PT1H", "2M, PT2M", "3S, PT3S", "4m, PT0.004S", "5u, PT0.000005S", "99999999n, PT0.099999999S"})
     void timeoutsHaveAUnit(String text, Duration timeout) {
         assertThat(GrpcText.timeout(text)).contains(timeout);
     }

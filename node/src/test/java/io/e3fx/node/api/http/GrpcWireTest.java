@@ -101,12 +101,11 @@ class GrpcWireTest {
     @Test
     void unknownMethodsAreUnimplementedWhenTheFirstAnswerIsRead() throws Exception {
         for (String name : List.of("test.Echo/Other", "test.Other/Once")) {
-            var method =
-                    GrpcClient.method(
-                            name,
-                            MethodType.SERVER_STREAMING,
-                            RangeRequest.getDefaultInstance(),
-                            RangeResponse.getDefaultInstance());
+            var method = GrpcClient.method(
+                    name,
+                    MethodType.SERVER_STREAMING,
+                    RangeRequest.getDefaultInstance(),
+                    RangeResponse.getDefaultInstance());
             var call = new ListeningClient<>(client, method);
             call.send(request("a", 0));
             call.sentAll();
@@ -116,18 +115,14 @@ class GrpcWireTest {
 
     @Test
     void aRequestMayBeAsLongAsTheLimitSays() {
-        int around =
-                request("", 0).toBuilder().setKey(bytes(99_000)).build().getSerializedSize()
-                        - 99_000;
+        int around = request("", 0).toBuilder().setKey(bytes(99_000)).build().getSerializedSize() - 99_000;
         int longest = EchoServer.REQUEST_BYTES - around;
         RangeRequest fits = RangeRequest.newBuilder().setKey(bytes(longest)).build();
         assertThat(client.once(fits).getKvs(0).getKey()).isEqualTo(fits.getKey());
 
-        RangeRequest tooLong = RangeRequest.newBuilder().setKey(bytes(longest + 1)).build();
-        assertRefused(
-                tooLong,
-                Code.RESOURCE_EXHAUSTED,
-                "grpc: received message larger than max (100001 vs. 100000)");
+        RangeRequest tooLong =
+                RangeRequest.newBuilder().setKey(bytes(longest + 1)).build();
+        assertRefused(tooLong, Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (100001 vs. 100000)");
     }
 
     @Test
@@ -137,19 +132,16 @@ class GrpcWireTest {
         assertThat(client.once(request, packed).getKvs(0).getKey()).isEqualTo(request.getKey());
 
         // Small on the way, too long when it is unpacked.
-        RangeRequest tooLong = RangeRequest.newBuilder().setKey(bytes(10_000_000)).build();
-        var refusal =
-                catchThrowableOfType(
-                        StatusRuntimeException.class, () -> client.once(tooLong, packed));
+        RangeRequest tooLong =
+                RangeRequest.newBuilder().setKey(bytes(10_000_000)).build();
+        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(tooLong, packed));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
     }
 
     @Test
     void aCallEndsAtItsDeadline() throws Exception {
         CallOptions soon = CallOptions.DEFAULT.withDeadlineAfter(200, TimeUnit.MILLISECONDS);
-        var refusal =
-                catchThrowableOfType(
-                        StatusRuntimeException.class, () -> client.once(request("wait", 0), soon));
+        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request("wait", 0), soon));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Code.DEADLINE_EXCEEDED);
     }
 
@@ -284,8 +276,7 @@ class GrpcWireTest {
     }
 
     /** Opens streams that have said something and are quiet then. */
-    private static List<ListeningClient<?, ?>> talk(GrpcClient client, int streams)
-            throws Exception {
+    private static List<ListeningClient<?, ?>> talk(GrpcClient client, int streams) throws Exception {
         List<ListeningClient<?, ?>> open = new ArrayList<>();
         for (int i = 1; i <= streams; i++) {
             var call = new ListeningClient<>(client, GrpcClient.TALK);
@@ -303,8 +294,7 @@ class GrpcWireTest {
     }
 
     private void assertRefused(RangeRequest request, Code code, String text) {
-        var refusal =
-                catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request));
+        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request));
         assertThat(refusal.getStatus().getCode()).isEqualTo(code);
         assertThat(refusal.getStatus().getDescription()).isEqualTo(text);
     }

@@ -19,19 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonReaderTest {
     @Test
     void namesNumbersAndBytesComeInSeveralForms() throws Exception {
-        RangeRequest expected =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFrom(new byte[] {-1, -17}))
-                        .setLimit(100)
-                        .setSortTarget(RangeRequest.SortTarget.MOD)
-                        .setKeysOnly(true)
-                        .build();
-        for (String text :
-                new String[] {
-                    "{\"key\":\"/+8=\",\"limit\":100,\"sort_target\":\"MOD\",\"keys_only\":true}",
-                    "{\"key\":\"_-8\",\"limit\":\"1e2\",\"sortTarget\":3,\"keysOnly\":true,\"revision\":null}",
-                    "{\"key\":\"_-8=\",\"limit\":100.0,\"sort_target\":3.0,\"keys_only\":true,\"x\":{\"key\":[5]}}",
-                }) {
+        RangeRequest expected = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFrom(new byte[] {-1, -17}))
+                .setLimit(100)
+                .setSortTarget(RangeRequest.SortTarget.MOD)
+                .setKeysOnly(true)
+                .build();
+        for (String text : new String[] {
+            "{\"key\":\"/+8=\",\"limit\":100,\"sort_target\":\"MOD\",\"keys_only\":true}",
+            "{\"key\":\"_-8\",\"limit\":\"1e2\",\"sortTarget\":3,\"keysOnly\":true,\"revision\":null}",
+            "{\"key\":\"_-8=\",\"limit\":100.0,\"sort_target\":3.0,\"keys_only\":true,\"x\":{\"key\":[5]}}",
+        }) {
             assertThat(read(RangeRequest.newBuilder(), text)).isEqualTo(expected);
         }
     }
@@ -41,16 +39,14 @@ class JsonReaderTest {
         assertThat(read(RangeRequest.newBuilder(), "{\"sort_order\":\"UPWARDS\"}"))
                 .isEqualTo(RangeRequest.getDefaultInstance());
         assertThat(read(WatchCreateRequest.newBuilder(), "{\"filters\":[\"NOTHING\",\"NOPUT\"]}"))
-                .isEqualTo(
-                        WatchCreateRequest.newBuilder()
-                                .addFilters(WatchCreateRequest.FilterType.NOPUT)
-                                .build());
+                .isEqualTo(WatchCreateRequest.newBuilder()
+                        .addFilters(WatchCreateRequest.FilterType.NOPUT)
+                        .build());
     }
 
     @Test
     void idsHaveNoSign() throws Exception {
-        Message largest =
-                read(MemberRemoveRequest.newBuilder(), "{\"ID\":\"18446744073709551615\"}");
+        Message largest = read(MemberRemoveRequest.newBuilder(), "{\"ID\":\"18446744073709551615\"}");
         assertThat(largest).isEqualTo(MemberRemoveRequest.newBuilder().setID(-1).build());
         for (String id : new String[] {"18446744073709551616", "-1"}) {
             assertRefused(
@@ -101,8 +97,7 @@ class JsonReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {49, 50})
     void transactionsAreReadAsDeepAsOverGrpc(int levels) throws Exception {
-        String deep =
-                "{\"success\":[{\"request_txn\":".repeat(levels) + "{}" + "}]}".repeat(levels);
+        String deep = "{\"success\":[{\"request_txn\":".repeat(levels) + "{}" + "}]}".repeat(levels);
         if (levels < 50) {
             Message read = read(TxnRequest.newBuilder(), deep);
             assertThat(TxnRequest.parseFrom(read.toByteArray())).isEqualTo(read);

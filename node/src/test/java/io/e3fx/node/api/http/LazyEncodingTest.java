@@ -31,34 +31,29 @@ class LazyEncodingTest {
     void piecesAddUpToTheWholeEncoding(int seed) {
         Random random = new Random(seed);
         List<KeyValue> kvs = Stream.generate(() -> pair(random)).limit(seed % 8).toList();
-        RangeResponse base =
-                RangeResponse.newBuilder()
-                        .setHeader(ResponseHeader.newBuilder().setClusterId(random.nextLong()))
-                        .setMore(random.nextBoolean())
-                        .setCount(kvs.size())
-                        .build();
-        ResponseOp op =
-                ResponseOp.newBuilder().setResponseRange(base.toBuilder().addAllKvs(kvs)).build();
-        TxnResponse whole = TxnResponse.newBuilder().addResponses(op).addResponses(op).build();
-        Message lazyOp =
-                new LazyMessage(
-                        ResponseOp.getDefaultInstance(),
-                        ResponseOp.RESPONSE_RANGE_FIELD_NUMBER,
-                        List.of(new LazyMessage(base, RangeResponse.KVS_FIELD_NUMBER, kvs)));
-        Message lazy =
-                new LazyMessage(
-                        TxnResponse.getDefaultInstance(),
-                        TxnResponse.RESPONSES_FIELD_NUMBER,
-                        List.of(lazyOp, op));
+        RangeResponse base = RangeResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setClusterId(random.nextLong()))
+                .setMore(random.nextBoolean())
+                .setCount(kvs.size())
+                .build();
+        ResponseOp op = ResponseOp.newBuilder()
+                .setResponseRange(base.toBuilder().addAllKvs(kvs))
+                .build();
+        TxnResponse whole =
+                TxnResponse.newBuilder().addResponses(op).addResponses(op).build();
+        Message lazyOp = new LazyMessage(
+                ResponseOp.getDefaultInstance(),
+                ResponseOp.RESPONSE_RANGE_FIELD_NUMBER,
+                List.of(new LazyMessage(base, RangeResponse.KVS_FIELD_NUMBER, kvs)));
+        Message lazy = new LazyMessage(
+                TxnResponse.getDefaultInstance(), TxnResponse.RESPONSES_FIELD_NUMBER, List.of(lazyOp, op));
         int pieceBytes = 1 + random.nextInt(10_000);
 
         for (Message message : List.of(whole, lazy)) {
             assertThat(read(GrpcWriter.lazyFrames(List.of(op, message)), pieceBytes))
                     .isEqualTo(GrpcWriter.frames(List.of(op, whole)));
-            assertThat(read(JsonWriter.lazyOnly(message), pieceBytes))
-                    .isEqualTo(JsonWriter.only(whole));
-            assertThat(read(JsonWriter.lazyLine(message), pieceBytes))
-                    .isEqualTo(JsonWriter.line(whole));
+            assertThat(read(JsonWriter.lazyOnly(message), pieceBytes)).isEqualTo(JsonWriter.only(whole));
+            assertThat(read(JsonWriter.lazyLine(message), pieceBytes)).isEqualTo(JsonWriter.line(whole));
             assertThat(JsonWriter.lazyLine(message).count())
                     .isEqualTo(JsonWriter.line(whole).remaining());
         }
@@ -66,13 +61,11 @@ class LazyEncodingTest {
 
     @Test
     void aSizeBeyondTheLimitOfProtobufSaturates() {
-        KeyValue large =
-                KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20])).build();
-        Message message =
-                new LazyMessage(
-                        RangeResponse.getDefaultInstance(),
-                        RangeResponse.KVS_FIELD_NUMBER,
-                        Collections.nCopies(5_000, large));
+        KeyValue large = KeyValue.newBuilder()
+                .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                .build();
+        Message message = new LazyMessage(
+                RangeResponse.getDefaultInstance(), RangeResponse.KVS_FIELD_NUMBER, Collections.nCopies(5_000, large));
 
         assertThat(message.getSerializedSize()).isEqualTo(Integer.MAX_VALUE);
     }

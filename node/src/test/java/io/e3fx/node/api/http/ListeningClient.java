@@ -21,12 +21,10 @@ public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
         this(client, method, Map.of());
     }
 
-    public ListeningClient(
-            GrpcClient client, MethodDescriptor<Q, R> method, Map<String, String> metadata) {
+    public ListeningClient(GrpcClient client, MethodDescriptor<Q, R> method, Map<String, String> metadata) {
         call = client.call(method, CallOptions.DEFAULT.withWaitForReady());
         Metadata headers = new Metadata();
-        metadata.forEach((name, value) ->
-                headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
+        metadata.forEach((name, value) -> headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
         call.start(this, headers);
     }
 

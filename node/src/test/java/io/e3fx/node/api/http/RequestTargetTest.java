@@ -60,20 +60,7 @@ final class RequestTargetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "a",
-                "?",
-                "*a",
-                "1:/a",
-                "/%",
-                "/%2",
-                "/%zz",
-                "/a%2/b",
-                "http://h/%",
-                "/\ufffd"
-            })
+    @ValueSource(strings = {"", "a", "?", "*a", "1:/a", "/%", "/%2", "/%zz", "/a%2/b", "http://h/%", "/\ufffd"})
     void whatCannotBeDecodedIsNoTarget(String target) {
         assertThat(RequestTarget.parse(target)).isEmpty();
     }
@@ -81,8 +68,7 @@ final class RequestTargetTest {
     @Test
     void anAbsoluteTargetNamesItsHost() {
         assertThat(parsed("http://h:1/a?b")).isEqualTo(new RequestTarget("h:1", "/a", "b", true));
-        assertThat(parsed("HTTPS://user:pass@h?b=//c"))
-                .isEqualTo(new RequestTarget("h", "", "b=//c", true));
+        assertThat(parsed("HTTPS://user:pass@h?b=//c")).isEqualTo(new RequestTarget("h", "", "b=//c", true));
         assertThat(parsed("//h/a").authority()).isEmpty();
         assertThat(parsed("http:h/a").authority()).isEmpty();
     }

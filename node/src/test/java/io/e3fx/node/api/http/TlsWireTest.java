@@ -44,9 +44,7 @@ final class TlsWireTest {
             assertThat(client.answer().status()).isEqualTo(201);
 
             client.send("GET", "/v2/keys/a").send("GET", "/version");
-            assertThat(client.answer().body())
-                    .isEqualTo(
-                            """
+            assertThat(client.answer().body()).isEqualTo("""
                             {"action":"get","node":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                             """);
             assertThat(client.answer().body()).contains("etcdserver");
@@ -79,8 +77,7 @@ final class TlsWireTest {
         var below = new Socket(InetAddress.getLoopbackAddress(), node.port());
         SSLSocketFactory sockets = TestTls.client("client").getSocketFactory();
         Socket above = sockets.createSocket(below, "localhost", node.port(), false);
-        above.getOutputStream()
-                .write("GET /v2/keys/a?wait=true HTTP/1.1\r\nHost: x\r\n\r\n".getBytes());
+        above.getOutputStream().write("GET /v2/keys/a?wait=true HTTP/1.1\r\nHost: x\r\n\r\n".getBytes());
         await(() -> node.hub().watchers() == 1);
 
         below.close();
@@ -122,12 +119,11 @@ final class TlsWireTest {
     @ValueSource(strings = {"", "stranger"})
     void clientWithoutAGoodCertificateIsRefused(String name) {
         for (String version : new String[] {"TLSv1.2", "TLSv1.3"}) {
-            assertThatThrownBy(
-                            () -> {
-                                try (RawClient client = client(name, version)) {
-                                    client.send("GET", "/version").answer();
-                                }
-                            })
+            assertThatThrownBy(() -> {
+                        try (RawClient client = client(name, version)) {
+                            client.send("GET", "/version").answer();
+                        }
+                    })
                     .as(version)
                     .isInstanceOf(IOException.class);
         }
@@ -141,8 +137,7 @@ final class TlsWireTest {
 
             RawClient.Answer answer = client.answer();
             assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.body())
-                    .isEqualTo("Client sent an HTTP request to an HTTPS server.\n");
+            assertThat(answer.body()).isEqualTo("Client sent an HTTP request to an HTTPS server.\n");
             assertThat(client.isAtEnd()).isTrue();
         }
     }
@@ -162,11 +157,8 @@ final class TlsWireTest {
     }
 
     private RawClient client(String name, String version) throws Exception {
-        var socket =
-                (SSLSocket)
-                        TestTls.client(name)
-                                .getSocketFactory()
-                                .createSocket(InetAddress.getLoopbackAddress(), node.port());
+        var socket = (SSLSocket)
+                TestTls.client(name).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), node.port());
         socket.setEnabledProtocols(new String[] {version});
         return new RawClient(socket);
     }

@@ -27,8 +27,7 @@ final class UnreadBodyTest extends WireTest {
         "PUT, /v2/keys/%zz, 400",
         "OPTIONS, /v2/keys/a, 200",
     })
-    void aBodyThatNobodyWantsIsPassedOver(String method, String target, int status)
-            throws IOException {
+    void aBodyThatNobodyWantsIsPassedOver(String method, String target, int status) throws IOException {
         client.send(method, target, "Content-Length: " + BODY.length());
         assertThat(client.isSilent()).isTrue();
 
@@ -41,7 +40,8 @@ final class UnreadBodyTest extends WireTest {
     @Test
     void aLongAnswerWaitsForTheBodyToo() throws IOException {
         String value = "x".repeat(100_000);
-        client.sendForm("PUT", "/v2/keys/a?noValueOnSuccess=true", "value=" + value).answer();
+        client.sendForm("PUT", "/v2/keys/a?noValueOnSuccess=true", "value=" + value)
+                .answer();
         client.send("GET", "/v2/keys?recursive=true", "Content-Length: " + BODY.length());
         assertThat(client.isSilent()).isTrue();
 

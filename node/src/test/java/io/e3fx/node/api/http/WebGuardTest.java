@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class WebGuardTest {
-    private static final List<MemberUrl> ADVERTISED =
-            List.of(new MemberUrl("http://etcd1.example.com:2379"));
+    private static final List<MemberUrl> ADVERTISED = List.of(new MemberUrl("http://etcd1.example.com:2379"));
     private static final int PASSES = 200;
 
     @ParameterizedTest
@@ -31,13 +30,9 @@ final class WebGuardTest {
         "GET, same-site",
     })
     void whatABrowserSaysComesFromAnotherSiteIsRefused(String method, String site) {
-        assertThat(check(method, "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site)).isEqualTo(403);
-        assertThat(
-                        check(
-                                method,
-                                "Host: 127.0.0.1:2379",
-                                "Sec-Fetch-Site: " + site,
-                                "Origin: http://evil.test"))
+        assertThat(check(method, "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site))
+                .isEqualTo(403);
+        assertThat(check(method, "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site, "Origin: http://evil.test"))
                 .isEqualTo(403);
     }
 
@@ -46,12 +41,7 @@ final class WebGuardTest {
     void whatABrowserSaysIsItsUsersOwnPasses(String site) {
         assertThat(check("GET", "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site))
                 .isEqualTo(PASSES);
-        assertThat(
-                        check(
-                                "PUT",
-                                "Host: 127.0.0.1:2379",
-                                "Sec-Fetch-Site: " + site,
-                                "Origin: http://127.0.0.1:2379"))
+        assertThat(check("PUT", "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site, "Origin: http://127.0.0.1:2379"))
                 .isEqualTo(PASSES);
     }
 
@@ -59,30 +49,12 @@ final class WebGuardTest {
     void anOriginThatIsNamedMayComeFromAnotherSite() {
         WebGuard guard = guard(Set.of("http://app.test"), Set.of("*"));
 
-        assertThat(
-                        check(
-                                guard,
-                                "PUT",
-                                "Host: x",
-                                "Sec-Fetch-Site: cross-site",
-                                "Origin: http://app.test"))
+        assertThat(check(guard, "PUT", "Host: x", "Sec-Fetch-Site: cross-site", "Origin: http://app.test"))
                 .isEqualTo(PASSES);
         assertThat(check(guard, "GET", "Host: x", "Sec-Fetch-Site: cross-site")).isEqualTo(403);
-        assertThat(
-                        check(
-                                guard,
-                                "GET",
-                                "Host: x",
-                                "Sec-Fetch-Site: cross-site",
-                                "Origin: http://app.test.evil.test"))
+        assertThat(check(guard, "GET", "Host: x", "Sec-Fetch-Site: cross-site", "Origin: http://app.test.evil.test"))
                 .isEqualTo(403);
-        assertThat(
-                        check(
-                                guard,
-                                "PUT",
-                                "Host: x",
-                                "Origin: http://app.test",
-                                "Origin: http://evil.test"))
+        assertThat(check(guard, "PUT", "Host: x", "Origin: http://app.test", "Origin: http://evil.test"))
                 .isEqualTo(403);
     }
 
@@ -156,9 +128,7 @@ final class WebGuardTest {
             })
     void otherDottedNamesAreMisdirectedOnLoopback(String host) {
         assertThat(check("GET", "Host: " + host)).isEqualTo(421);
-        assertThat(
-                        guard(Set.of("*"), Set.of("*"))
-                                .check("GET", "", headers("Host: " + host), Listener.OTHER))
+        assertThat(guard(Set.of("*"), Set.of("*")).check("GET", "", headers("Host: " + host), Listener.OTHER))
                 .isEmpty();
     }
 
@@ -167,9 +137,12 @@ final class WebGuardTest {
         WebGuard guard = guard(Set.of("*"), Set.of("kv.test", "10.0.0.1"));
 
         assertThat(check(guard, "GET", "Host: kv.test:2379")).isEqualTo(PASSES);
-        assertThat(guard.check("GET", "", headers("Host: KV.test"), Listener.OTHER)).isEmpty();
-        assertThat(guard.check("GET", "", headers("Host: 10.0.0.1"), Listener.OTHER)).isEmpty();
-        assertThat(guard.check("GET", "", headers("Host: localhost"), Listener.OTHER)).isPresent();
+        assertThat(guard.check("GET", "", headers("Host: KV.test"), Listener.OTHER))
+                .isEmpty();
+        assertThat(guard.check("GET", "", headers("Host: 10.0.0.1"), Listener.OTHER))
+                .isEmpty();
+        assertThat(guard.check("GET", "", headers("Host: localhost"), Listener.OTHER))
+                .isPresent();
         assertThat(check(guard(Set.of("*"), Set.of("*", "kv.test")), "GET", "Host: kv.test"))
                 .isEqualTo(PASSES);
     }
@@ -184,8 +157,10 @@ final class WebGuardTest {
             assertThat(closed.check("GET", "kv.test:2379", headers, listener)).isEmpty();
             assertThat(closed.check("GET", "evil.test:2379", headers, listener)).isPresent();
         }
-        assertThat(closed.check("GET", "evil.test:2379", headers, Listener.SECURE)).isEmpty();
-        assertThat(open.check("GET", "evil.test", headers("Host: x"), Listener.LOOPBACK)).isEmpty();
+        assertThat(closed.check("GET", "evil.test:2379", headers, Listener.SECURE))
+                .isEmpty();
+        assertThat(open.check("GET", "evil.test", headers("Host: x"), Listener.LOOPBACK))
+                .isEmpty();
         assertThat(open.check("GET", "x", headers("Host: evil.test"), Listener.LOOPBACK))
                 .isPresent();
     }
@@ -204,23 +179,21 @@ final class WebGuardTest {
     void refusalsGoOverTheWireAsEtcdctlShowsThemWithoutCorsHeaders() throws IOException {
         try (InMemoryNode node = InMemoryNode.start();
                 RawClient client = new RawClient(node.port())) {
-            Answer crossSite =
-                    client.sendForm("PUT", "/v2/keys/a", "value=1", "Sec-Fetch-Site: cross-site")
-                            .answer();
+            Answer crossSite = client.sendForm("PUT", "/v2/keys/a", "value=1", "Sec-Fetch-Site: cross-site")
+                    .answer();
             assertThat(crossSite.status()).isEqualTo(403);
             assertThat(crossSite.body()).startsWith("{\"message\":\"").contains("--cors");
             assertThat(crossSite.header("Access-Control-Allow-Origin")).isEqualTo("absent");
             assertThat(crossSite.header("Content-Type")).isEqualTo("application/json");
 
-            Answer rebound =
-                    client.sendRaw("GET /v2/keys HTTP/1.1\r\nHost: evil.test:2379\r\n\r\n")
-                            .answer();
+            Answer rebound = client.sendRaw("GET /v2/keys HTTP/1.1\r\nHost: evil.test:2379\r\n\r\n")
+                    .answer();
             assertThat(rebound.status()).isEqualTo(421);
             assertThat(rebound.body()).contains("\\\"evil.test\\\"").contains("--host-whitelist");
 
             assertThat(client.send("GET", "/v2/keys/a").answer().status()).isEqualTo(404);
-            Answer foreignRead =
-                    client.send("GET", "/v2/keys", "Origin: http://elsewhere.test").answer();
+            Answer foreignRead = client.send("GET", "/v2/keys", "Origin: http://elsewhere.test")
+                    .answer();
             assertThat(foreignRead.status()).isEqualTo(200);
             assertThat(foreignRead.header("Access-Control-Allow-Origin")).isEqualTo("*");
         }
@@ -231,10 +204,9 @@ final class WebGuardTest {
         ApiSettings.Access access = new ApiSettings.Access(Set.of("http://app.test"), Set.of("*"));
         try (InMemoryNode node = InMemoryNode.start(access);
                 RawClient client = new RawClient(node.port())) {
-            assertThat(
-                            client.send("GET", "/v2/keys", "Origin: http://app.test")
-                                    .answer()
-                                    .header("Access-Control-Allow-Origin"))
+            assertThat(client.send("GET", "/v2/keys", "Origin: http://app.test")
+                            .answer()
+                            .header("Access-Control-Allow-Origin"))
                     .isEqualTo("http://app.test");
             assertThat(client.send("GET", "/v2/keys").answer().headers())
                     .doesNotContainKeys(
@@ -261,8 +233,7 @@ final class WebGuardTest {
     private static HttpFields headers(String... lines) {
         HttpFields.Mutable headers = HttpFields.build();
         for (String line : lines) {
-            headers.add(
-                    line.substring(0, line.indexOf(':')), line.substring(line.indexOf(':') + 2));
+            headers.add(line.substring(0, line.indexOf(':')), line.substring(line.indexOf(':') + 2));
         }
         return headers;
     }

@@ -13,8 +13,7 @@ final class MetricsWireTest extends WireTest {
     void theTextIsThatOfPrometheus() throws IOException {
         Answer answer = get("/metrics");
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Content-Type"))
-                .isEqualTo("text/plain; version=0.0.4; charset=utf-8");
+        assertThat(answer.header("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
         assertThat(answer.body())
                 .contains(
                         "\netcd_server_has_leader 1.0\n",
@@ -51,10 +50,8 @@ final class MetricsWireTest extends WireTest {
         assertThat(get("/metrics").body())
                 .contains(
                         "\ngrpc_server_started_total{grpc_method=\"Range\"," + of,
-                        "\ngrpc_server_handled_total{grpc_code=\"InvalidArgument\",grpc_method=\"Range\","
-                                + of,
-                        "\ngrpc_server_handled_total{grpc_code=\"InvalidArgument\",grpc_method=\"Put\","
-                                + of,
+                        "\ngrpc_server_handled_total{grpc_code=\"InvalidArgument\",grpc_method=\"Range\"," + of,
+                        "\ngrpc_server_handled_total{grpc_code=\"InvalidArgument\",grpc_method=\"Put\"," + of,
                         "\ngrpc_server_handled_total{grpc_code=\"OK\",grpc_method=\"MemberList\"",
                         "\netcd_network_client_grpc_received_bytes_total 0.0\n",
                         "\netcd_mvcc_db_total_size_in_bytes ")
@@ -83,12 +80,11 @@ final class MetricsWireTest extends WireTest {
         Answer answer = get("/debug/vars");
         assertThat(answer.header("Content-Type")).isEqualTo("application/json; charset=utf-8");
         assertThat(answer.body())
-                .matches(
-                        "(?s)\\{\n\"cmdline\": \\[\"e3fx-node\",\"--name\",\"default\",\"http://host/\"],\n"
-                                + "\"memstats\": \\{\"Alloc\":\\d+,.*},\n"
-                                + "\"raft.status\": \\{\"id\":\"8e9e05c52164694d\",\"term\":1,\"commit\":10,"
-                                + "\"lead\":\"8e9e05c52164694d\",\"raftState\":\"StateLeader\",\"applied\":3,"
-                                + "\"progress\":\\{\"abc\":\\{\"match\":12,\"next\":13}}}\n}\n");
+                .matches("(?s)\\{\n\"cmdline\": \\[\"e3fx-node\",\"--name\",\"default\",\"http://host/\"],\n"
+                        + "\"memstats\": \\{\"Alloc\":\\d+,.*},\n"
+                        + "\"raft.status\": \\{\"id\":\"8e9e05c52164694d\",\"term\":1,\"commit\":10,"
+                        + "\"lead\":\"8e9e05c52164694d\",\"raftState\":\"StateLeader\",\"applied\":3,"
+                        + "\"progress\":\\{\"abc\":\\{\"match\":12,\"next\":13}}}\n}\n");
     }
 
     private Answer get(String path) throws IOException {

@@ -27,15 +27,13 @@ final class StatusWireTest extends WireTest {
 
     @Test
     void theVersionHasEtcdsTwoFieldsAndNoNewline() throws IOException {
-        assertThat(get("/version").body())
-                .isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
+        assertThat(get("/version").body()).isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
     }
 
     @Test
     void theClusterVersionIsNotDecidedUntilTheLeaderHasSettledIt() throws IOException {
         node.consensus().replaceWith(unpublished());
-        assertThat(get("/version").body())
-                .isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"not_decided\"}");
+        assertThat(get("/version").body()).isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"not_decided\"}");
     }
 
     @Test
@@ -64,8 +62,7 @@ final class StatusWireTest extends WireTest {
         node.consensus().propose(new Command.OfV3<>(new V3Request.Arm(full), Instant.EPOCH));
 
         assertUnhealthy("ALARM NOSPACE");
-        assertThat(get("/health?exclude=NOSPACE").body())
-                .isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
+        assertThat(get("/health?exclude=NOSPACE").body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
         assertThat(get("/readyz").status()).isEqualTo(200);
     }
 
@@ -78,9 +75,8 @@ final class StatusWireTest extends WireTest {
         assertThat(get("/livez?verbose").body()).isEqualTo("[+]serializable_read ok\nok\n");
         assertThat(get("/readyz").status()).isEqualTo(503);
         assertThat(get("/readyz").body())
-                .isEqualTo(
-                        "[+]data_corruption ok\n[+]serializable_read ok\n"
-                                + "[-]linearizable_read failed: etcdserver: request timed out\n\n");
+                .isEqualTo("[+]data_corruption ok\n[+]serializable_read ok\n"
+                        + "[-]linearizable_read failed: etcdserver: request timed out\n\n");
         assertThat(get("/readyz?exclude=linearizable_read").status()).isEqualTo(200);
     }
 
@@ -111,16 +107,7 @@ final class StatusWireTest extends WireTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "/",
-                "/v2",
-                "/v2/keysfoo",
-                "/v2/leader",
-                "/v2/machines/",
-                "/v2/stats/",
-                "/nothing"
-            })
+    @ValueSource(strings = {"/", "/v2", "/v2/keysfoo", "/v2/leader", "/v2/machines/", "/v2/stats/", "/nothing"})
     void whatIsNotServedIsThePlain404(String path) throws IOException {
         Answer answer = get(path);
         assertThat(answer.status()).isEqualTo(404);
@@ -130,15 +117,12 @@ final class StatusWireTest extends WireTest {
     private void assertUnhealthy(String reason) throws IOException {
         Answer answer = get("/health");
         assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body())
-                .isEqualTo("{\"health\":\"false\",\"reason\":\"" + reason + "\"}\n");
+        assertThat(answer.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"" + reason + "\"}\n");
     }
 
     private static State unpublished() {
-        return State.founding(
-                Membership.founding(
-                        Map.of("default", List.of(new MemberUrl("http://localhost:2380"))),
-                        "etcd-cluster"));
+        return State.founding(Membership.founding(
+                Map.of("default", List.of(new MemberUrl("http://localhost:2380"))), "etcd-cluster"));
     }
 
     private Answer get(String path) throws IOException {

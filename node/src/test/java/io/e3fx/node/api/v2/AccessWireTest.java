@@ -29,22 +29,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AccessWireTest {
     private static final String ROOT = "root:p";
     private static final String AL = "al:s";
-    private static final String UNAUTHORIZED =
-            """
+    private static final String UNAUTHORIZED = """
             {"errorCode":110,"message":"The request requires user authentication",\
             "cause":"Insufficient credentials","index":0}
             """;
 
     /** Of the passwords p and s; quick to check, for their cost is the least. */
-    private static final String QUICK_P =
-            "$2b$04$GySahUS2x/kduJmPJ6/gDeEpcJV10tOd3BiBWACQu6bnSRQ6evnxO";
+    private static final String QUICK_P = "$2b$04$GySahUS2x/kduJmPJ6/gDeEpcJV10tOd3BiBWACQu6bnSRQ6evnxO";
 
-    private static final String QUICK_S =
-            "$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy";
+    private static final String QUICK_S = "$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy";
 
     /** Of the usual cost. */
-    private static final String SLOW =
-            "$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2";
+    private static final String SLOW = "$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2";
 
     private InMemoryNode node;
     private RawClient client;
@@ -96,8 +92,7 @@ final class AccessWireTest {
         "'', PUT, /v2/auth/users/a/b, 400",
         "'', PUT, /v2/auth/users/a, 401",
     })
-    void whoMayIsAnsweredAndWhoMayNotIs401(String who, String method, String target, int status)
-            throws IOException {
+    void whoMayIsAnsweredAndWhoMayNotIs401(String who, String method, String target, int status) throws IOException {
         assertThat(send(method, target, who).status()).isEqualTo(status);
     }
 
@@ -205,10 +200,7 @@ final class AccessWireTest {
     private static V2Limits limits(int threads, int waiting) {
         V2Limits usual = V2Limits.DEFAULT;
         return new V2Limits(
-                usual.form(),
-                usual.json(),
-                usual.chunkBytes(),
-                new V2Limits.Passwords(threads, waiting, 10));
+                usual.form(), usual.json(), usual.chunkBytes(), new V2Limits.Passwords(threads, waiting, 10));
     }
 
     private void change(V2AuthChange change) {
@@ -216,8 +208,7 @@ final class AccessWireTest {
     }
 
     private static V2AuthChange user(String name, String hash, String... roles) {
-        return new V2AuthChange.PutUser(
-                name, Optional.of(new V2PasswordHash(hash)), TextList.of(roles));
+        return new V2AuthChange.PutUser(name, Optional.of(new V2PasswordHash(hash)), TextList.of(roles));
     }
 
     private static V2Permissions permissions(List<String> read, List<String> write) {

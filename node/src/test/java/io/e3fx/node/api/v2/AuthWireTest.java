@@ -33,8 +33,7 @@ final class AuthWireTest extends WireTest {
                 put("/v2/auth/users/al/", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\"]}"),
                 200,
                 "{\"user\":\"al\",\"roles\":[\"r\"]}\n");
-        assertAnswer(
-                get("/v2/auth/users/al"), 404, "{\"message\":\"auth: Role r does not exist.\"}");
+        assertAnswer(get("/v2/auth/users/al"), 404, "{\"message\":\"auth: Role r does not exist.\"}");
         assertAnswer(get("/v2/auth/users"), 200, "{\"users\":[{\"user\":\"al\"}]}\n");
     }
 
@@ -42,12 +41,11 @@ final class AuthWireTest extends WireTest {
     void userIsShownWithTheWholeOfItsRoles() throws IOException {
         put("/v2/auth/roles/r", "{\"role\":\"r\",\"permissions\":{\"kv\":{\"read\":[\"/<a>*\"]}}}");
         put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\",\"root\"]}");
-        String user =
-                "{\"user\":\"al\",\"roles\":["
-                        + "{\"role\":\"r\",\"permissions\":{\"kv\":{\"read\":[\"/\\u003ca\\u003e*\"],"
-                        + "\"write\":null}}},"
-                        + "{\"role\":\"root\",\"permissions\":{\"kv\":{\"read\":[\"/*\"],"
-                        + "\"write\":[\"/*\"]}}}]}";
+        String user = "{\"user\":\"al\",\"roles\":["
+                + "{\"role\":\"r\",\"permissions\":{\"kv\":{\"read\":[\"/\\u003ca\\u003e*\"],"
+                + "\"write\":null}}},"
+                + "{\"role\":\"root\",\"permissions\":{\"kv\":{\"read\":[\"/*\"],"
+                + "\"write\":[\"/*\"]}}}]}";
 
         assertAnswer(get("/v2/auth/users/al"), 200, user + "\n");
         assertAnswer(get("/v2/auth/users"), 200, "{\"users\":[" + user + "]}\n");
@@ -55,15 +53,12 @@ final class AuthWireTest extends WireTest {
 
     @Test
     void listLongerThanAPieceIsWhole() throws IOException {
-        String patterns =
-                IntStream.range(0, 10_000)
-                        .mapToObj("\"/some/key/%d\""::formatted)
-                        .collect(Collectors.joining(","));
+        String patterns = IntStream.range(0, 10_000)
+                .mapToObj("\"/some/key/%d\""::formatted)
+                .collect(Collectors.joining(","));
         String permissions = "{\"kv\":{\"read\":[" + patterns + "],\"write\":[]}}";
         put("/v2/auth/roles/r", "{\"role\":\"r\",\"permissions\":" + permissions + "}");
-        put(
-                "/v2/auth/users/al",
-                "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\",\"r\",\"r\"]}");
+        put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\",\"r\",\"r\"]}");
         String role = "{\"role\":\"r\",\"permissions\":" + permissions + "}";
 
         assertAnswer(
@@ -145,18 +140,14 @@ final class AuthWireTest extends WireTest {
 
     @Test
     void withoutABodyThereIsNoJson() throws IOException {
-        assertAnswer(
-                client.send("PUT", "/v2/auth/users/a").answer(),
-                400,
-                message("Invalid JSON in request body."));
+        assertAnswer(client.send("PUT", "/v2/auth/users/a").answer(), 400, message("Invalid JSON in request body."));
     }
 
     @Test
     void whatTheClusterDoesNotAnswerIs500() throws IOException {
         node.consensus().failWith(new CommitUnknownException("no quorum"));
 
-        assertAnswer(
-                put("/v2/auth/roles/r", "{\"role\":\"r\"}"), 500, message("Internal Server Error"));
+        assertAnswer(put("/v2/auth/roles/r", "{\"role\":\"r\"}"), 500, message("Internal Server Error"));
         assertThat(get("/v2/auth/roles").status()).isEqualTo(200);
     }
 

@@ -48,7 +48,8 @@ final class CertificateUserTest {
     @Test
     void whoSaysAnotherNameNeedsItsPassword() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "root")) {
-            assertThat(get(node, "/v2/keys", "Authorization: Basic cm9vdDpwcA==")).isEqualTo(401);
+            assertThat(get(node, "/v2/keys", "Authorization: Basic cm9vdDpwcA=="))
+                    .isEqualTo(401);
         }
     }
 
@@ -75,13 +76,12 @@ final class CertificateUserTest {
             node.consensus()
                     .propose(new Command.ChangeAuth(new V2AuthChange.Disable(), Instant.EPOCH))
                     .join();
-            for (V3AuthChange change :
-                    List.of(
-                            new V3AuthChange.AddUser("root", Optional.empty()),
-                            new V3AuthChange.GrantRole("root", "root"),
-                            new V3AuthChange.AddUser(v3Root, Optional.empty()),
-                            new V3AuthChange.GrantRole(v3Root, "root"),
-                            new V3AuthChange.Enable())) {
+            for (V3AuthChange change : List.of(
+                    new V3AuthChange.AddUser("root", Optional.empty()),
+                    new V3AuthChange.GrantRole("root", "root"),
+                    new V3AuthChange.AddUser(v3Root, Optional.empty()),
+                    new V3AuthChange.GrantRole(v3Root, "root"),
+                    new V3AuthChange.Enable())) {
                 node.consensus()
                         .propose(new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH))
                         .join();
@@ -91,22 +91,20 @@ final class CertificateUserTest {
         }
     }
 
-    private static InMemoryNode start(Certificates certificates, String user, String role)
-            throws IOException {
-        InMemoryNode node =
-                InMemoryNode.start(
-                        ServerTls.open(TestTls.files("ec", TestTls.signed(certificates))));
+    private static InMemoryNode start(Certificates certificates, String user, String role) throws IOException {
+        InMemoryNode node = InMemoryNode.start(ServerTls.open(TestTls.files("ec", TestTls.signed(certificates))));
         V2Permissions readR = new V2Permissions(TextList.of("/r"), TextList.ABSENT);
         V2Permissions readPub = new V2Permissions(TextList.of("/pub"), TextList.ABSENT);
-        List<V2AuthChange> changes =
-                List.of(
-                        new V2AuthChange.CreateRole("r", readR),
-                        new V2AuthChange.CreateRole("guest", readPub),
-                        new V2AuthChange.PutUser("root", Optional.of(HASH), TextList.ABSENT),
-                        new V2AuthChange.PutUser(user, Optional.of(HASH), TextList.of(role)),
-                        new V2AuthChange.Enable());
+        List<V2AuthChange> changes = List.of(
+                new V2AuthChange.CreateRole("r", readR),
+                new V2AuthChange.CreateRole("guest", readPub),
+                new V2AuthChange.PutUser("root", Optional.of(HASH), TextList.ABSENT),
+                new V2AuthChange.PutUser(user, Optional.of(HASH), TextList.of(role)),
+                new V2AuthChange.Enable());
         for (V2AuthChange change : changes) {
-            node.consensus().propose(new Command.ChangeAuth(change, Instant.EPOCH)).join();
+            node.consensus()
+                    .propose(new Command.ChangeAuth(change, Instant.EPOCH))
+                    .join();
         }
         return node;
     }
@@ -115,13 +113,10 @@ final class CertificateUserTest {
         return send(node, "GET", target, headers);
     }
 
-    private static int send(InMemoryNode node, String method, String target, String... headers)
-            throws Exception {
-        try (RawClient client =
-                new RawClient(
-                        TestTls.client("client")
-                                .getSocketFactory()
-                                .createSocket(InetAddress.getLoopbackAddress(), node.port()))) {
+    private static int send(InMemoryNode node, String method, String target, String... headers) throws Exception {
+        try (RawClient client = new RawClient(TestTls.client("client")
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), node.port()))) {
             return client.send(method, target, headers).answer().status();
         }
     }

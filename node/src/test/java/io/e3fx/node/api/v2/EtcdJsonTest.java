@@ -13,15 +13,7 @@ import tools.jackson.core.JsonGenerator;
 final class EtcdJsonTest {
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "plain",
-                "<a&b>",
-                "\"\\/",
-                "\n\r\t",
-                "\b\f\u0001\u001f",
-                "\u007f",
-                "\u2028\u2029",
-                "\u00fc\u65e5"
+            strings = {"plain", "<a&b>", "\"\\/", "\n\r\t", "\b\f\u0001\u001f", "\u007f", "\u2028\u2029", "\u00fc\u65e5"
             })
     void textsLookAsTheyDoInKeyAnswers(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -29,6 +21,7 @@ final class EtcdJsonTest {
             json.writeString(text);
         }
         JsonBytes expected = new JsonBytes(16).text(Bytes.of(text));
-        assertThat(bytes.toString(UTF_8)).isEqualTo(UTF_8.decode(expected.toBuffer()).toString());
+        assertThat(bytes.toString(UTF_8))
+                .isEqualTo(UTF_8.decode(expected.toBuffer()).toString());
     }
 }

@@ -73,8 +73,7 @@ class GoJsonTest {
                 "{\"u\u0131er\":\"x\",\"user\":\"a\",\"password\":\"p\",\"roles\":null}",
             })
     void whatGoReadsIsRead(String body) throws Exception {
-        assertThat(user(body))
-                .isEqualTo(new UserRequest("a", "p", TextList.ABSENT, List.of(), List.of()));
+        assertThat(user(body)).isEqualTo(new UserRequest("a", "p", TextList.ABSENT, List.of(), List.of()));
     }
 
     @Test
@@ -88,9 +87,7 @@ class GoJsonTest {
     @Test
     void listsThatAreGivenAreTakenInTheirOrder() throws Exception {
         assertThat(user("{\"roles\":[\"b\",\"a\",null],\"grant\":[\"x\"],\"revoke\":[]}"))
-                .isEqualTo(
-                        new UserRequest(
-                                "", "", TextList.of("b", "a", ""), List.of("x"), List.of()));
+                .isEqualTo(new UserRequest("", "", TextList.of("b", "a", ""), List.of("x"), List.of()));
         assertThat(user("{\"roles\":[\"b\"],\"roles\":[]}").roles()).isEqualTo(TextList.of());
         assertThat(user("{\"roles\":[\"b\"],\"roles\":null}").roles()).isEqualTo(TextList.ABSENT);
     }
@@ -125,23 +122,17 @@ class GoJsonTest {
 
     @Test
     void rolesPermissionsAreReadInAnyCase() throws Exception {
-        assertThat(
-                        role(
-                                "{\"role\":\"r\",\"permissions\":{\"KV\":"
-                                        + "{\"READ\":[\"/b\",\"/a\"],\"x\":1}}}"))
-                .isEqualTo(
-                        new RoleRequest(
-                                "r",
-                                new V2Permissions(TextList.of("/b", "/a"), TextList.ABSENT),
-                                Optional.empty(),
-                                Optional.empty()));
+        assertThat(role("{\"role\":\"r\",\"permissions\":{\"KV\":" + "{\"READ\":[\"/b\",\"/a\"],\"x\":1}}}"))
+                .isEqualTo(new RoleRequest(
+                        "r",
+                        new V2Permissions(TextList.of("/b", "/a"), TextList.ABSENT),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     @Test
     void repeatedObjectsAreMerged() throws Exception {
-        RoleRequest request =
-                role(
-                        """
+        RoleRequest request = role("""
                         {"role":"r",
                          "grant":{"kv":{"read":["/a"]}},
                          "grant":{"kv":{"write":["/b"]}},
@@ -149,15 +140,15 @@ class GoJsonTest {
                          "revoke":null}
                         """);
 
-        assertThat(request.grant())
-                .contains(new V2Permissions(TextList.of("/a"), TextList.of("/b")));
+        assertThat(request.grant()).contains(new V2Permissions(TextList.of("/a"), TextList.of("/b")));
         assertThat(request.revoke()).isEmpty();
         assertThat(request.isUpdate()).isTrue();
     }
 
     @Test
     void grantOfNothingIsNoUpdate() throws Exception {
-        assertThat(role("{\"role\":\"r\",\"grant\":{\"kv\":{\"read\":[]}}}").isUpdate()).isFalse();
+        assertThat(role("{\"role\":\"r\",\"grant\":{\"kv\":{\"read\":[]}}}").isUpdate())
+                .isFalse();
     }
 
     @Test

@@ -28,17 +28,13 @@ final class KeyListingTest {
         set("/d/b", "2");
         set("/d/a/x", "1");
 
-        assertThat(get("/d", false))
-                .isEqualTo(
-                        """
+        assertThat(get("/d", false)).isEqualTo("""
                         {"action":"get","node":{"key":"/d","dir":true,"nodes":[\
                         {"key":"/d/a","dir":true,"modifiedIndex":2,"createdIndex":2},\
                         {"key":"/d/b","value":"2","modifiedIndex":1,"createdIndex":1}],\
                         "modifiedIndex":1,"createdIndex":1}}
                         """);
-        assertThat(get("/", true))
-                .isEqualTo(
-                        """
+        assertThat(get("/", true)).isEqualTo("""
                         {"action":"get","node":{"dir":true,"nodes":[{"key":"/d","dir":true,"nodes":[\
                         {"key":"/d/a","dir":true,"nodes":[\
                         {"key":"/d/a/x","value":"1","modifiedIndex":2,"createdIndex":2}],\
@@ -53,9 +49,7 @@ final class KeyListingTest {
         set("/d/_h/x", "1");
         set("/d/e/_y", "1");
 
-        assertThat(get("/", true))
-                .isEqualTo(
-                        """
+        assertThat(get("/", true)).isEqualTo("""
                         {"action":"get","node":{"dir":true,"nodes":[{"key":"/d","dir":true,"nodes":[\
                         {"key":"/d/e","dir":true,"modifiedIndex":2,"createdIndex":2}],\
                         "modifiedIndex":1,"createdIndex":1}]}}
@@ -65,18 +59,12 @@ final class KeyListingTest {
 
     @Test
     void aTtlIsShownAsWhatIsLeftAndLeftOutWhenNothingIs() {
-        apply(
-                store.set(
-                        KeyPath.of("/a"),
-                        new Content.Value(Bytes.of("1")),
-                        Expiry.after(10, NOW.minusMillis(9500)),
-                        NOW));
+        apply(store.set(
+                KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.after(10, NOW.minusMillis(9500)), NOW));
         apply(store.set(KeyPath.of("/b"), new Content.Folder(), Expiry.after(0, NOW), NOW));
 
-        assertThat(get("/a", false))
-                .contains("\"expiration\":\"2026-01-01T00:00:00.5Z\",\"ttl\":1,\"modified");
-        assertThat(get("/b", false))
-                .contains("\"dir\":true,\"expiration\":\"2026-01-01T00:00:00Z\",\"modified");
+        assertThat(get("/a", false)).contains("\"expiration\":\"2026-01-01T00:00:00.5Z\",\"ttl\":1,\"modified");
+        assertThat(get("/b", false)).contains("\"dir\":true,\"expiration\":\"2026-01-01T00:00:00Z\",\"modified");
     }
 
     @Test

@@ -16,21 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class KeyParametersTest {
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "recursive",
-                "sorted",
-                "wait",
-                "dir",
-                "quorum",
-                "stream",
-                "noValueOnSuccess"
-            })
+    @ValueSource(strings = {"recursive", "sorted", "wait", "dir", "quorum", "stream", "noValueOnSuccess"})
     void aFlagThatIsNoBooleanIsError209(String flag) {
         for (String value : new String[] {"", "=", "=foo", "=2", "=yes", "=tRUE", "=+true"}) {
-            assertThat(problem("GET", "", flag + value))
-                    .as(value)
-                    .isEqualTo("209 invalid value for \"" + flag + "\"");
+            assertThat(problem("GET", "", flag + value)).as(value).isEqualTo("209 invalid value for \"" + flag + "\"");
         }
     }
 
@@ -93,8 +82,7 @@ final class KeyParametersTest {
     }
 
     @Test
-    void theBodyGoesBeforeTheQueryAndTheFirstOfRepeatedOnesCounts()
-            throws MalformedRequestException {
+    void theBodyGoesBeforeTheQueryAndTheFirstOfRepeatedOnesCounts() throws MalformedRequestException {
         KeyParameters parameters = parse("PUT", "value=b1&value=b2", "value=q&ttl=5&ttl=x");
         assertThat(parameters.value()).isEqualTo(Bytes.of("b1"));
         assertThat(parameters.ttlSeconds()).isEqualTo(OptionalLong.of(5));
@@ -110,8 +98,7 @@ final class KeyParametersTest {
         "%76alue=%C3%BC%26, \u00fc&",
         "Value=x, ''",
     })
-    void formsAreDecodedAsTheyAreInBrowsers(String form, String value)
-            throws MalformedRequestException {
+    void formsAreDecodedAsTheyAreInBrowsers(String form, String value) throws MalformedRequestException {
         assertThat(parse("PUT", form, "").value()).isEqualTo(Bytes.of(value));
     }
 
@@ -142,8 +129,7 @@ final class KeyParametersTest {
     })
     void aContentTypeThatIsNoneIsError210(String contentType, String cause) {
         MalformedRequestException problem =
-                catchThrowableOfType(
-                        MalformedRequestException.class, () -> MediaType.of(contentType));
+                catchThrowableOfType(MalformedRequestException.class, () -> MediaType.of(contentType));
         assertThat(describe(problem.error())).isEqualTo("210 " + cause);
     }
 
@@ -155,15 +141,13 @@ final class KeyParametersTest {
                 "application/x-www-form-urlencoded; charset=utf-8",
                 "application/x-www-form-urlencoded ; a=\"b;\\\"c\" ;",
             })
-    void aFormIsKnownByItsTypeWhateverItsParameters(String contentType)
-            throws MalformedRequestException {
+    void aFormIsKnownByItsTypeWhateverItsParameters(String contentType) throws MalformedRequestException {
         assertThat(MediaType.of(contentType)).isEqualTo(MediaType.FORM);
     }
 
     private static String problem(String method, String body, String query) {
         MalformedRequestException problem =
-                catchThrowableOfType(
-                        MalformedRequestException.class, () -> parse(method, body, query));
+                catchThrowableOfType(MalformedRequestException.class, () -> parse(method, body, query));
         assertThat(problem.error().etcdIndex()).isZero();
         return describe(problem.error());
     }
@@ -172,8 +156,7 @@ final class KeyParametersTest {
         return error.code().number() + " " + error.cause();
     }
 
-    private static KeyParameters parse(String method, String body, String query)
-            throws MalformedRequestException {
+    private static KeyParameters parse(String method, String body, String query) throws MalformedRequestException {
         return KeyParameters.parse(body.getBytes(UTF_8), query.getBytes(UTF_8), method);
     }
 }

@@ -13,8 +13,7 @@ final class KeysEndpointTest {
         assertThat(key("/v2/keys/")).isEqualTo(KeyPath.ROOT);
         assertThat(key("/v2/keys/x%2Fy/?a#b")).isEqualTo(KeyPath.of("/x/y"));
         assertThat(key("/v2/keys/\u00fc+%C3%BC")).isEqualTo(KeyPath.of("/\u00fc+\u00fc"));
-        assertThat(key("/v2/keys/%FF%00"))
-                .isEqualTo(KeyPath.parse(new byte[] {'/', (byte) 0xff, 0}));
+        assertThat(key("/v2/keys/%FF%00")).isEqualTo(KeyPath.parse(new byte[] {'/', (byte) 0xff, 0}));
     }
 
     private static KeyPath key(String target) {

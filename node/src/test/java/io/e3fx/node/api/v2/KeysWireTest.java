@@ -16,56 +16,46 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class KeysWireTest extends WireTest {
-    private static final Map<String, String> CORS =
-            Map.of(
-                    "Access-Control-Allow-Headers", "accept, content-type, authorization",
-                    "Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE",
-                    "Access-Control-Allow-Origin", "*");
+    private static final Map<String, String> CORS = Map.of(
+            "Access-Control-Allow-Headers", "accept, content-type, authorization",
+            "Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE",
+            "Access-Control-Allow-Origin", "*");
 
     @Test
     void aFirstPutIsAnswered201WithTheWholeEventAndAllHeaders() throws IOException {
         Answer answer = put("/v2/keys/foo", "value=Hello+foo");
 
         assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.body())
-                .isEqualTo(
-                        """
+        assertThat(answer.body()).isEqualTo("""
                         {"action":"set","node":{"key":"/foo","value":"Hello foo","modifiedIndex":4,"createdIndex":4}}
                         """);
         assertThat(withoutDate(answer))
-                .isEqualTo(
-                        with(
-                                CORS,
-                                "Content-Type",
-                                "application/json",
-                                "X-Etcd-Cluster-Id",
-                                "cdf818194e3a8c32",
-                                "X-Etcd-Index",
-                                "4",
-                                "X-Raft-Index",
-                                "4",
-                                "X-Raft-Term",
-                                "1",
-                                "Content-Length",
-                                "94"));
+                .isEqualTo(with(
+                        CORS,
+                        "Content-Type",
+                        "application/json",
+                        "X-Etcd-Cluster-Id",
+                        "cdf818194e3a8c32",
+                        "X-Etcd-Index",
+                        "4",
+                        "X-Raft-Index",
+                        "4",
+                        "X-Raft-Term",
+                        "1",
+                        "Content-Length",
+                        "94"));
     }
 
     @Test
     void asksAndAnswersGoOnOverOneConnection() throws IOException {
         put("/v2/keys/a", "value=1");
-        assertThat(put("/v2/keys/a", "value=2").body())
-                .isEqualTo(
-                        """
+        assertThat(put("/v2/keys/a", "value=2").body()).isEqualTo("""
                         {"action":"set","node":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5},"prevNode":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                         """);
-        assertThat(client.send("GET", "/v2/keys/a").answer().body())
-                .isEqualTo(
-                        """
+        assertThat(client.send("GET", "/v2/keys/a").answer().body()).isEqualTo("""
                         {"action":"get","node":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5}}
                         """);
-        assertThat(client.send("DELETE", "/v2/keys/a").answer().body())
-                .isEqualTo(
-                        """
+        assertThat(client.send("DELETE", "/v2/keys/a").answer().body()).isEqualTo("""
                         {"action":"delete","node":{"key":"/a","modifiedIndex":6,"createdIndex":5},"prevNode":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5}}
                         """);
     }
@@ -75,23 +65,20 @@ final class KeysWireTest extends WireTest {
         Answer answer = client.send("GET", "/v2/keys/a/b").answer();
 
         assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.body())
-                .isEqualTo(
-                        """
+        assertThat(answer.body()).isEqualTo("""
                         {"errorCode":100,"message":"Key not found","cause":"/a","index":3}
                         """);
         assertThat(withoutDate(answer))
-                .isEqualTo(
-                        with(
-                                CORS,
-                                "Content-Type",
-                                "application/json",
-                                "X-Etcd-Cluster-Id",
-                                "cdf818194e3a8c32",
-                                "X-Etcd-Index",
-                                "3",
-                                "Content-Length",
-                                "67"));
+                .isEqualTo(with(
+                        CORS,
+                        "Content-Type",
+                        "application/json",
+                        "X-Etcd-Cluster-Id",
+                        "cdf818194e3a8c32",
+                        "X-Etcd-Index",
+                        "3",
+                        "Content-Length",
+                        "67"));
     }
 
     @Test
@@ -100,9 +87,7 @@ final class KeysWireTest extends WireTest {
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.header("X-Etcd-Index")).isEqualTo("0");
-        assertThat(answer.body())
-                .isEqualTo(
-                        """
+        assertThat(answer.body()).isEqualTo("""
                         {"errorCode":209,"message":"Invalid field","cause":"invalid value for \\"recursive\\"","index":0}
                         """);
     }
@@ -110,17 +95,17 @@ final class KeysWireTest extends WireTest {
     @Test
     void aTtlBecomesAnExpirationAndARest() throws IOException {
         assertThat(put("/v2/keys/a", "value=1&ttl=100").body())
-                .matches(
-                        "(?s)\\{\"action\":\"set\",\"node\":\\{\"key\":\"/a\",\"value\":\"1\","
-                                + "\"expiration\":\"[-0-9T:.]+Z\",\"ttl\":100,"
-                                + "\"modifiedIndex\":4,\"createdIndex\":4}}\n");
+                .matches("(?s)\\{\"action\":\"set\",\"node\":\\{\"key\":\"/a\",\"value\":\"1\","
+                        + "\"expiration\":\"[-0-9T:.]+Z\",\"ttl\":100,"
+                        + "\"modifiedIndex\":4,\"createdIndex\":4}}\n");
     }
 
     @Test
     void noValueOnSuccessLeavesOnlyTheAction() throws IOException {
-        assertThat(put("/v2/keys/a?noValueOnSuccess=true", "value=1").body())
-                .isEqualTo("{\"action\":\"set\"}\n");
-        assertThat(client.send("DELETE", "/v2/keys/a?noValueOnSuccess=true").answer().body())
+        assertThat(put("/v2/keys/a?noValueOnSuccess=true", "value=1").body()).isEqualTo("{\"action\":\"set\"}\n");
+        assertThat(client.send("DELETE", "/v2/keys/a?noValueOnSuccess=true")
+                        .answer()
+                        .body())
                 .contains("prevNode");
     }
 
@@ -135,20 +120,18 @@ final class KeysWireTest extends WireTest {
     @ParameterizedTest
     @ValueSource(strings = {"text/plain", "form", ""})
     void aBodyOfAnotherTypeIsNotLookedAt(String contentType) throws IOException {
-        client.sendRaw(
-                "PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nContent-Type: "
-                        + contentType
-                        + "\r\nContent-Length: 7\r\n\r\nvalue=1");
+        client.sendRaw("PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nContent-Type: "
+                + contentType
+                + "\r\nContent-Length: 7\r\n\r\nvalue=1");
         assertThat(client.answer().body()).contains("\"value\":\"\"");
         assertThat(client.send("GET", "/v2/keys/a").answer().status()).isEqualTo(200);
     }
 
     @Test
     void aFormMayComeInChunksAndAfterContinue() throws IOException {
-        client.sendRaw(
-                "PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\n"
-                        + "Content-Type: application/x-www-form-urlencoded\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n");
+        client.sendRaw("PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\n"
+                + "Content-Type: application/x-www-form-urlencoded\r\n"
+                + "Transfer-Encoding: chunked\r\n\r\n");
         assertThat(client.head().status()).isEqualTo(100);
         client.sendRaw("6\r\nvalue=\r\n5\r\nhello\r\n0\r\n\r\n");
         assertThat(client.answer().body()).contains("\"value\":\"hello\"");
@@ -160,9 +143,7 @@ final class KeysWireTest extends WireTest {
         assertThat(put("/v2/keys/a?noValueOnSuccess=1", form(limit)).status()).isEqualTo(201);
         Answer answer = put("/v2/keys/a", form(limit + 1));
         assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body())
-                .isEqualTo(
-                        """
+        assertThat(answer.body()).isEqualTo("""
                         {"errorCode":210,"message":"Invalid POST form","cause":"http: POST too large","index":0}
                         """);
         assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
@@ -190,17 +171,16 @@ final class KeysWireTest extends WireTest {
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.body()).isEqualTo("Method Not Allowed\n");
         assertThat(withoutDate(answer))
-                .isEqualTo(
-                        with(
-                                CORS,
-                                "Allow",
-                                "HEAD,GET,PUT,POST,DELETE",
-                                "Content-Type",
-                                "text/plain; charset=utf-8",
-                                "X-Content-Type-Options",
-                                "nosniff",
-                                "Content-Length",
-                                "19"));
+                .isEqualTo(with(
+                        CORS,
+                        "Allow",
+                        "HEAD,GET,PUT,POST,DELETE",
+                        "Content-Type",
+                        "text/plain; charset=utf-8",
+                        "X-Content-Type-Options",
+                        "nosniff",
+                        "Content-Length",
+                        "19"));
     }
 
     @Test
@@ -209,9 +189,7 @@ final class KeysWireTest extends WireTest {
         assertThat(get.status()).isEqualTo(301);
         assertThat(get.header("Location")).isEqualTo("/v2/keys/a?recursive=true&x=%20");
         assertThat(get.header("Content-Type")).isEqualTo("text/html; charset=utf-8");
-        assertThat(get.body())
-                .isEqualTo(
-                        """
+        assertThat(get.body()).isEqualTo("""
                         <a href="/v2/keys/a?recursive=true&amp;x=%20">Moved Permanently</a>.
 
                         """);
@@ -231,8 +209,8 @@ final class KeysWireTest extends WireTest {
         "http://h, /",
         "http://h/a/../b, /b",
     })
-    void pathsThatLeadAboveTheRootAndAbsoluteTargetsAreSentToTheCleanPathToo(
-            String target, String location) throws IOException {
+    void pathsThatLeadAboveTheRootAndAbsoluteTargetsAreSentToTheCleanPathToo(String target, String location)
+            throws IOException {
         Answer answer = client.send("GET", target).answer();
         assertThat(answer.status()).isEqualTo(301);
         assertThat(answer.header("Location")).isEqualTo(location);
@@ -243,8 +221,7 @@ final class KeysWireTest extends WireTest {
         assertThat(put("/v2/keys/x%2Fy", "value=1").body()).contains("\"key\":\"/x/y\"");
         assertThat(put("/v2/keys/q%3Fz%25", "value=1").body()).contains("\"key\":\"/q?z%\"");
         assertThat(put("/v2/keys/%FF;a=b", "value=1").body()).contains("\"key\":\"/\\ufffd;a=b\"");
-        assertThat(put("/v2/keys/..;/..;/..;/..;x", "value=1").body())
-                .contains("\"key\":\"/..;/..;/..;/..;x\"");
+        assertThat(put("/v2/keys/..;/..;/..;/..;x", "value=1").body()).contains("\"key\":\"/..;/..;/..;/..;x\"");
         assertThat(put("http://h/v2/keys/abs", "value=1").body()).contains("\"key\":\"/abs\"");
         assertThat(put("/v2/keys/a#b?prevExist=false", "value=1").body())
                 .contains("\"action\":\"create\"")
@@ -253,8 +230,7 @@ final class KeysWireTest extends WireTest {
 
     @Test
     void quorumReadsAndWritesWithoutAQuorumAreError300() throws IOException {
-        String timedOut =
-                """
+        String timedOut = """
                 {"errorCode":300,"message":"Raft Internal Error","cause":"etcdserver: request timed out","index":0}
                 """;
         node.consensus().failWith(new NotCommittedException("no leader"));
@@ -287,8 +263,7 @@ final class KeysWireTest extends WireTest {
         "CONNECT, h:1, 404, 404 page not found",
         "GET, /v2, 404, 404 page not found",
     })
-    void whatIsNotServedIsAPlainPage(String method, String target, int status, String text)
-            throws IOException {
+    void whatIsNotServedIsAPlainPage(String method, String target, int status, String text) throws IOException {
         Answer answer = client.send(method, target).answer();
 
         assertThat(answer.status()).isEqualTo(status);
@@ -327,8 +302,7 @@ final class KeysWireTest extends WireTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(withoutDate(answer)).isEqualTo(with(CORS, "Content-Length", "0"));
-        assertThat(withoutDate(client.send("OPTIONS", "*").answer()))
-                .isEqualTo(Map.of("Content-Length", "0"));
+        assertThat(withoutDate(client.send("OPTIONS", "*").answer())).isEqualTo(Map.of("Content-Length", "0"));
     }
 
     private Answer put(String target, String form) throws IOException {

@@ -20,30 +20,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MembersWireTest extends WireTest {
     private static final String SELF = "8e9e05c52164694d";
     private static final String JSON = "Content-Type: application/json";
-    private static final Pattern ADDED =
-            Pattern.compile(
-                    "\\{\"id\":\"([0-9a-f]+)\",\"name\":\"\",\"peerURLs\":\\[\"http://a:1\",\"http://b:1\"],\"clientURLs\":\\[]}\n");
+    private static final Pattern ADDED = Pattern.compile(
+            "\\{\"id\":\"([0-9a-f]+)\",\"name\":\"\",\"peerURLs\":\\[\"http://a:1\",\"http://b:1\"],\"clientURLs\":\\[]}\n");
 
     @Test
     void aMemberIsAddedMovedAndRemovedForGood() throws IOException {
         String id = add();
-        assertThat(client.send("GET", "/v2/members").answer().body())
-                .contains("\"id\":\"" + id + "\",\"name\":\"\"");
+        assertThat(client.send("GET", "/v2/members").answer().body()).contains("\"id\":\"" + id + "\",\"name\":\"\"");
         assertStatus(204, "PUT", "/v2/members/" + id, urls("http://c:1"));
-        assertThat(client.send("GET", "/v2/members/").answer().body())
-                .contains("\"peerURLs\":[\"http://c:1\"]");
+        assertThat(client.send("GET", "/v2/members/").answer().body()).contains("\"peerURLs\":[\"http://c:1\"]");
         Answer removed = client.send("DELETE", "/v2/members/" + id).head();
         assertThat(removed.status()).isEqualTo(204);
         assertThat(removed.headers()).doesNotContainKey("Content-Type");
         assertThat(removed.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
         Answer gone = client.send("DELETE", "/v2/members/" + id).answer();
         assertThat(gone.status()).isEqualTo(410);
-        assertThat(gone.body())
-                .isEqualTo("{\"message\":\"Member permanently removed: " + id + "\"}");
-        assertMessage(
-                500,
-                "Internal Server Error",
-                send("PUT", "/v2/members/" + id, JSON, urls("http://c:1")));
+        assertThat(gone.body()).isEqualTo("{\"message\":\"Member permanently removed: " + id + "\"}");
+        assertMessage(500, "Internal Server Error", send("PUT", "/v2/members/" + id, JSON, urls("http://c:1")));
     }
 
     @Test
@@ -87,12 +80,7 @@ final class MembersWireTest extends WireTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "text/plain, text/plain",
-        "Application/JSON, Application/JSON",
-        "TEXT/Plain;x, text/plain",
-        "'', ''"
-    })
+    @CsvSource({"text/plain, text/plain", "Application/JSON, Application/JSON", "TEXT/Plain;x, text/plain", "'', ''"})
     void anotherContentTypeIsRefused(String sent, String named) throws IOException {
         String problem = "Bad Content-Type " + named + ", accept application/json";
         String header = sent.isEmpty() ? "X: y" : "Content-Type: " + sent;
@@ -103,7 +91,8 @@ final class MembersWireTest extends WireTest {
     @Test
     void aContentTypeWithParametersMayBeOfAnyCase() throws IOException {
         String header = "Content-Type: Application/JSON ; charset=utf-8";
-        assertThat(send("POST", "/v2/members", header, urls("http://a:1")).status()).isEqualTo(201);
+        assertThat(send("POST", "/v2/members", header, urls("http://a:1")).status())
+                .isEqualTo(201);
     }
 
     @Test
@@ -125,10 +114,7 @@ final class MembersWireTest extends WireTest {
     @Test
     void whatTheClusterDoesNotTakeIsAServerError() throws IOException {
         node.consensus().failWith(new NotCommittedException("etcdserver: unhealthy cluster"));
-        assertMessage(
-                500,
-                "Internal Server Error",
-                send("POST", "/v2/members", JSON, urls("http://a:1")));
+        assertMessage(500, "Internal Server Error", send("POST", "/v2/members", JSON, urls("http://a:1")));
         node.consensus().failWith(new CommitUnknownException("etcdserver: request timed out"));
         assertMessage(
                 500,
@@ -145,8 +131,7 @@ final class MembersWireTest extends WireTest {
         return member.group(1);
     }
 
-    private void assertStatus(int status, String method, String path, String body)
-            throws IOException {
+    private void assertStatus(int status, String method, String path, String body) throws IOException {
         assertThat(request(method, path, JSON, body).head().status()).isEqualTo(status);
     }
 
@@ -160,18 +145,16 @@ final class MembersWireTest extends WireTest {
         return request(method, path, header, body).answer();
     }
 
-    private RawClient request(String method, String path, String header, String body)
-            throws IOException {
-        return client.sendRaw(
-                method
-                        + " "
-                        + path
-                        + " HTTP/1.1\r\nHost: x\r\n"
-                        + header
-                        + "\r\nContent-Length: "
-                        + body.getBytes(UTF_8).length
-                        + "\r\n\r\n"
-                        + body);
+    private RawClient request(String method, String path, String header, String body) throws IOException {
+        return client.sendRaw(method
+                + " "
+                + path
+                + " HTTP/1.1\r\nHost: x\r\n"
+                + header
+                + "\r\nContent-Length: "
+                + body.getBytes(UTF_8).length
+                + "\r\n\r\n"
+                + body);
     }
 
     private static String urls(String list) {

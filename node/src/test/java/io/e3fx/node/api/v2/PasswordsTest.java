@@ -22,8 +22,7 @@ class PasswordsTest {
     private static final Auth AUTH = Auth.of(Auth.Phase.ENABLED);
 
     /** That of the password {@code s:t}, made by etcd. */
-    private static final V2User ETCDS =
-            user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
+    private static final V2User ETCDS = user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
 
     private final Passwords passwords = new Passwords(new V2Limits.Passwords(1, 2, 10));
 
@@ -84,26 +83,25 @@ class PasswordsTest {
 
     @Test
     void beyondTheLineChecksAreRefusedAtOnceAndLaterOnesAreNot() {
-        List<CompletableFuture<Boolean>> checks =
-                IntStream.range(0, 4)
-                        .mapToObj(i -> passwords.check(AUTH, ETCDS, bytes("wrong" + i)))
-                        .toList();
+        List<CompletableFuture<Boolean>> checks = IntStream.range(0, 4)
+                .mapToObj(i -> passwords.check(AUTH, ETCDS, bytes("wrong" + i)))
+                .toList();
 
         assertThat(checks.get(3))
                 .as("one is under way and two wait")
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withCauseInstanceOf(RejectedExecutionException.class);
-        assertThat(checks.subList(0, 3)).allSatisfy(check -> assertThat(check.join()).isFalse());
+        assertThat(checks.subList(0, 3))
+                .allSatisfy(check -> assertThat(check.join()).isFalse());
         assertThat(check(ETCDS, "s:t")).isTrue();
     }
 
     @Test
     void manyRequestsOfOneUserCostOneCheck() {
-        List<CompletableFuture<Boolean>> checks =
-                IntStream.range(0, 50)
-                        .mapToObj(_ -> passwords.check(AUTH, ETCDS, bytes("s:t")))
-                        .toList();
+        List<CompletableFuture<Boolean>> checks = IntStream.range(0, 50)
+                .mapToObj(_ -> passwords.check(AUTH, ETCDS, bytes("s:t")))
+                .toList();
 
         assertThat(checks).allSatisfy(check -> assertThat(check.join()).isTrue());
     }

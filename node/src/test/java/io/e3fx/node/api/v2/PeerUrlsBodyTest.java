@@ -19,9 +19,7 @@ class PeerUrlsBodyTest {
 
     @Test
     void namesMayBeOfAnyCaseAndTheLastOneCounts() throws Exception {
-        assertRead(
-                "{\"x\":[{}],\"peerURLs\":[\"ftp://a\"],\"PEERurls\":[\"http://b:1\"]}",
-                "http://b:1");
+        assertRead("{\"x\":[{}],\"peerURLs\":[\"ftp://a\"],\"PEERurls\":[\"http://b:1\"]}", "http://b:1");
     }
 
     @ParameterizedTest
@@ -52,9 +50,7 @@ class PeerUrlsBodyTest {
     void whatIsNoListIsRefused(String value, String kind) {
         assertMalformed(
                 "{\"peerURLs\":" + value + ",\"peerURLs\":[\"http://a:1\"]}",
-                "json: cannot unmarshal "
-                        + kind
-                        + " into Go struct field .peerURLs of type []string");
+                "json: cannot unmarshal " + kind + " into Go struct field .peerURLs of type []string");
     }
 
     @ParameterizedTest
@@ -62,9 +58,7 @@ class PeerUrlsBodyTest {
     void theFirstThatIsNoTextIsNamed(String element, String kind) {
         assertMalformed(
                 "{\"peerURLs\":[\"x\"," + element + ",[true]]}",
-                "json: cannot unmarshal "
-                        + kind
-                        + " into Go struct field .peerURLs of type string");
+                "json: cannot unmarshal " + kind + " into Go struct field .peerURLs of type string");
     }
 
     @ParameterizedTest
@@ -89,9 +83,7 @@ class PeerUrlsBodyTest {
 
     @Test
     void bytesThatAreNoUtf8AreReplaced() {
-        assertMalformed(
-                "{\"peerURLs\":[\"\\ud800\"]}",
-                "URL scheme must be http, https, unix, or unixs: \ufffd");
+        assertMalformed("{\"peerURLs\":[\"\\ud800\"]}", "URL scheme must be http, https, unix, or unixs: \ufffd");
     }
 
     @Test

@@ -20,11 +20,10 @@ final class StatsWireTest extends WireTest {
     @Test
     void theSelfStatisticsHaveEtcdsFieldsInItsOrder() throws IOException {
         assertThat(get("/v2/stats/self").body())
-                .matches(
-                        "\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\",\"state\":\"StateLeader\","
-                                + "\"startTime\":\"[^\"]+Z\",\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","
-                                + "\"uptime\":\"[^\"]+s\",\"startTime\":\"[^\"]+Z\"},"
-                                + "\"recvAppendRequestCnt\":0,\"sendAppendRequestCnt\":0}");
+                .matches("\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\",\"state\":\"StateLeader\","
+                        + "\"startTime\":\"[^\"]+Z\",\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","
+                        + "\"uptime\":\"[^\"]+s\",\"startTime\":\"[^\"]+Z\"},"
+                        + "\"recvAppendRequestCnt\":0,\"sendAppendRequestCnt\":0}");
     }
 
     @Test
@@ -32,13 +31,12 @@ final class StatsWireTest extends WireTest {
         Answer answer = get("/v2/stats/store");
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
         assertThat(answer.body())
-                .isEqualTo(
-                        "{\"getsSuccess\":0,\"getsFail\":0,\"setsSuccess\":2,\"setsFail\":0,"
-                                + "\"deleteSuccess\":0,\"deleteFail\":0,\"updateSuccess\":0,\"updateFail\":0,"
-                                + "\"createSuccess\":1,\"createFail\":0,"
-                                + "\"compareAndSwapSuccess\":0,\"compareAndSwapFail\":0,"
-                                + "\"compareAndDeleteSuccess\":0,\"compareAndDeleteFail\":0,"
-                                + "\"expireCount\":0,\"watchers\":0}");
+                .isEqualTo("{\"getsSuccess\":0,\"getsFail\":0,\"setsSuccess\":2,\"setsFail\":0,"
+                        + "\"deleteSuccess\":0,\"deleteFail\":0,\"updateSuccess\":0,\"updateFail\":0,"
+                        + "\"createSuccess\":1,\"createFail\":0,"
+                        + "\"compareAndSwapSuccess\":0,\"compareAndSwapFail\":0,"
+                        + "\"compareAndDeleteSuccess\":0,\"compareAndDeleteFail\":0,"
+                        + "\"expireCount\":0,\"watchers\":0}");
     }
 
     @Test
@@ -85,34 +83,31 @@ final class StatsWireTest extends WireTest {
 
     @Test
     void aLeaderTellsOfEachFollowerInTheOrderOfTheirIds() throws IOException {
-        Membership three =
-                Membership.founding(
-                        Map.of(
-                                "default", List.of(new MemberUrl("http://localhost:2380")),
-                                "b", List.of(new MemberUrl("http://b:2380")),
-                                "c", List.of(new MemberUrl("http://c:2380"))),
-                        "etcd-cluster");
+        Membership three = Membership.founding(
+                Map.of(
+                        "default", List.of(new MemberUrl("http://localhost:2380")),
+                        "b", List.of(new MemberUrl("http://b:2380")),
+                        "c", List.of(new MemberUrl("http://c:2380"))),
+                "etcd-cluster");
         node.consensus().replaceWith(State.founding(three));
-        List<String> followers =
-                three.members().stream()
-                        .map(member -> member.id().text())
-                        .filter(id -> !id.equals("8e9e05c52164694d"))
-                        .sorted()
-                        .toList();
+        List<String> followers = three.members().stream()
+                .map(member -> member.id().text())
+                .filter(id -> !id.equals("8e9e05c52164694d"))
+                .sorted()
+                .toList();
         node.stats().followers().answered(followers.getFirst(), Duration.ofMillis(2));
         node.stats().followers().answered(followers.getFirst(), Duration.ofMillis(4));
         node.stats().followers().failed(followers.getLast());
 
         assertThat(get("/v2/stats/leader").body())
-                .isEqualTo(
-                        "{\"leader\":\"8e9e05c52164694d\",\"followers\":{\""
-                                + followers.getFirst()
-                                + "\":{\"latency\":{\"current\":4,\"average\":3,\"standardDeviation\":1,"
-                                + "\"minimum\":2,\"maximum\":4},\"counts\":{\"fail\":0,\"success\":2}},\""
-                                + followers.getLast()
-                                + "\":{\"latency\":{\"current\":0,\"average\":0,\"standardDeviation\":0,"
-                                + "\"minimum\":9223372036854776000,\"maximum\":0},"
-                                + "\"counts\":{\"fail\":1,\"success\":0}}}}");
+                .isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"followers\":{\""
+                        + followers.getFirst()
+                        + "\":{\"latency\":{\"current\":4,\"average\":3,\"standardDeviation\":1,"
+                        + "\"minimum\":2,\"maximum\":4},\"counts\":{\"fail\":0,\"success\":2}},\""
+                        + followers.getLast()
+                        + "\":{\"latency\":{\"current\":0,\"average\":0,\"standardDeviation\":0,"
+                        + "\"minimum\":9223372036854776000,\"maximum\":0},"
+                        + "\"counts\":{\"fail\":1,\"success\":0}}}}");
     }
 
     @Test

@@ -47,9 +47,7 @@ final class V2WatchWireTest {
 
         set("a", "1");
 
-        assertThat(watcher.chunk())
-                .isEqualTo(
-                        """
+        assertThat(watcher.chunk()).isEqualTo("""
                         {"action":"set","node":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                         """);
         assertThat(watcher.chunk()).isEmpty();
@@ -99,9 +97,7 @@ final class V2WatchWireTest {
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.header("X-Etcd-Index")).isEqualTo("1004");
-        assertThat(answer.body())
-                .isEqualTo(
-                        """
+        assertThat(answer.body()).isEqualTo("""
                         {"errorCode":401,"message":"The event in requested index is outdated and cleared","cause":"the requested history has been cleared [5/1]","index":1004}
                         """);
     }

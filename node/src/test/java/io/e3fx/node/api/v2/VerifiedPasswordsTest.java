@@ -58,8 +58,7 @@ class VerifiedPasswordsTest {
         VerifiedPasswords other = new VerifiedPasswords(2, new SecureRandom());
         V2User user = user("a", 1);
 
-        assertThat(other.tag(user.password(), bytes("p")))
-                .isNotEqualTo(verified.tag(user.password(), bytes("p")));
+        assertThat(other.tag(user.password(), bytes("p"))).isNotEqualTo(verified.tag(user.password(), bytes("p")));
     }
 
     private void add(Auth auth, V2User user, String password) {

@@ -35,9 +35,7 @@ final class WatchHubTest {
     private static final WatchLimits LIMITS = new WatchLimits(3, 6, 5);
 
     private final State start =
-            State.founding(
-                    Membership.founding(
-                            Map.of("m", List.of(new MemberUrl("http://m:1"))), "token"));
+            State.founding(Membership.founding(Map.of("m", List.of(new MemberUrl("http://m:1"))), "token"));
     private final WatchHub hub = new WatchHub(LIMITS, start.v2().store());
     private final AtomicInteger wakeUps = new AtomicInteger();
     private State state = start;
@@ -146,11 +144,8 @@ final class WatchHubTest {
         set("/a", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
-        apply(
-                new Command.OfKey(
-                        new KeyCommand.Update(
-                                KeyPath.of("/a"), new Content.Same(), Expiry.after(9, NOW)),
-                        NOW));
+        apply(new Command.OfKey(
+                new KeyCommand.Update(KeyPath.of("/a"), new Content.Same(), Expiry.after(9, NOW)), NOW));
 
         assertThat(told(watcher)).isEmpty();
         assertThat(wakeUps).hasValue(0);
@@ -200,14 +195,11 @@ final class WatchHubTest {
         }
 
         assertThat(register("/a", WatchScope.Depth.NODE, 1, Span.ONCE))
-                .isEqualTo(
-                        new WatchRegistration.Outdated(
-                                new StoreError(
-                                        V2ErrorCode.EVENT_INDEX_CLEARED,
-                                        Bytes.of("the requested history has been cleared [2/1]"),
-                                        1001)));
-        assertThat(register("/a", WatchScope.Depth.NODE, 2, Span.ONCE))
-                .isInstanceOf(WatchRegistration.Found.class);
+                .isEqualTo(new WatchRegistration.Outdated(new StoreError(
+                        V2ErrorCode.EVENT_INDEX_CLEARED,
+                        Bytes.of("the requested history has been cleared [2/1]"),
+                        1001)));
+        assertThat(register("/a", WatchScope.Depth.NODE, 2, Span.ONCE)).isInstanceOf(WatchRegistration.Found.class);
     }
 
     @Test
@@ -219,14 +211,9 @@ final class WatchHubTest {
 
         // An event holds the value before it too, so one fills an eighth of 16 MiB.
         assertThat(register("/a", WatchScope.Depth.NODE, 5, Span.ONCE))
-                .isEqualTo(
-                        new WatchRegistration.Outdated(
-                                new StoreError(
-                                        V2ErrorCode.EVENT_INDEX_CLEARED,
-                                        Bytes.of("the requested history has been cleared [6/5]"),
-                                        6)));
-        assertThat(register("/a", WatchScope.Depth.NODE, 6, Span.ONCE))
-                .isInstanceOf(WatchRegistration.Found.class);
+                .isEqualTo(new WatchRegistration.Outdated(new StoreError(
+                        V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of("the requested history has been cleared [6/5]"), 6)));
+        assertThat(register("/a", WatchScope.Depth.NODE, 6, Span.ONCE)).isInstanceOf(WatchRegistration.Found.class);
     }
 
     @Test
@@ -271,8 +258,7 @@ final class WatchHubTest {
             waiting("/a" + i, WatchScope.Depth.NODE, 0, Span.ONCE);
         }
 
-        assertThat(register("/a", WatchScope.Depth.NODE, 0, Span.ONCE))
-                .isEqualTo(new WatchRegistration.Full());
+        assertThat(register("/a", WatchScope.Depth.NODE, 0, Span.ONCE)).isEqualTo(new WatchRegistration.Full());
     }
 
     @Test
@@ -307,13 +293,12 @@ final class WatchHubTest {
     void nothingIsLostBetweenHistoryAndLineWhileOthersWrite() throws InterruptedException {
         int writes = 300;
         CountDownLatch begun = new CountDownLatch(1);
-        Thread writer =
-                new Thread(() -> {
-                    for (int i = 0; i < writes; i++) {
-                        set("/a", "1");
-                        begun.countDown();
-                    }
-                });
+        Thread writer = new Thread(() -> {
+            for (int i = 0; i < writes; i++) {
+                set("/a", "1");
+                begun.countDown();
+            }
+        });
         writer.start();
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
 
@@ -326,12 +311,8 @@ final class WatchHubTest {
 
     private String nextOf(String key, long waitIndex) throws InterruptedException {
         CountDownLatch woken = new CountDownLatch(1);
-        WatchRegistration registration =
-                hub.register(
-                        new WatchScope(KeyPath.of(key), WatchScope.Depth.NODE),
-                        waitIndex,
-                        Span.ONCE,
-                        woken::countDown);
+        WatchRegistration registration = hub.register(
+                new WatchScope(KeyPath.of(key), WatchScope.Depth.NODE), waitIndex, Span.ONCE, woken::countDown);
         if (registration instanceof WatchRegistration.Found found) {
             return describe(found.event());
         }
@@ -340,10 +321,8 @@ final class WatchHubTest {
         return describe(((Next.Told) next).event());
     }
 
-    private WatchRegistration register(
-            String key, WatchScope.Depth depth, long waitIndex, Span span) {
-        return hub.register(
-                new WatchScope(KeyPath.of(key), depth), waitIndex, span, wakeUps::incrementAndGet);
+    private WatchRegistration register(String key, WatchScope.Depth depth, long waitIndex, Span span) {
+        return hub.register(new WatchScope(KeyPath.of(key), depth), waitIndex, span, wakeUps::incrementAndGet);
     }
 
     private V2Watcher waiting(String key, WatchScope.Depth depth, long waitIndex, Span span) {
@@ -360,11 +339,8 @@ final class WatchHubTest {
         List<KeyChange.Applied> changes = new ArrayList<>();
         for (int i = 0; i < keys; i++) {
             Content content = new Content.Value(Bytes.of("x"));
-            State.Transition<?> transition =
-                    state.apply(
-                            new Command.OfKey(
-                                    new KeyCommand.Set(KeyPath.of("/k" + i), content, Expiry.NEVER),
-                                    NOW));
+            State.Transition<?> transition = state.apply(
+                    new Command.OfKey(new KeyCommand.Set(KeyPath.of("/k" + i), content, Expiry.NEVER), NOW));
             state = transition.next();
             changes.addAll(transition.applied());
         }
@@ -378,9 +354,7 @@ final class WatchHubTest {
     private void apply(Command<?> command) {
         State.Transition<?> transition = state.apply(command);
         state = transition.next();
-        hub.changed(
-                new Applied(state, 1, 1),
-                new StateListener.Changes(transition.applied(), List.of()));
+        hub.changed(new Applied(state, 1, 1), new StateListener.Changes(transition.applied(), List.of()));
     }
 
     private static List<String> told(V2Watcher watcher) {

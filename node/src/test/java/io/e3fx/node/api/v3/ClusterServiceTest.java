@@ -28,17 +28,15 @@ class ClusterServiceTest {
     private static final String PROMOTE = SERVICE + "MemberPromote";
     private static final MemberListRequest LINEARIZABLE =
             MemberListRequest.newBuilder().setLinearizable(true).build();
-    private static final CallStatus NOT_FOUND =
-            new CallStatus(StatusCode.NOT_FOUND, "etcdserver: member not found");
+    private static final CallStatus NOT_FOUND = new CallStatus(StatusCode.NOT_FOUND, "etcdserver: member not found");
 
     private final ServedMethods methods = new ServedMethods();
-    private final Member self =
-            Member.newBuilder()
-                    .setID(methods.member.self().id().value())
-                    .setName("one")
-                    .addPeerURLs("http://127.0.0.1:2380")
-                    .addClientURLs("http://127.0.0.1:2379")
-                    .build();
+    private final Member self = Member.newBuilder()
+            .setID(methods.member.self().id().value())
+            .setName("one")
+            .addPeerURLs("http://127.0.0.1:2380")
+            .addClientURLs("http://127.0.0.1:2379")
+            .build();
 
     @Test
     void headerOfTheListHasNoRevision() {
@@ -66,11 +64,10 @@ class ClusterServiceTest {
         assertThat(member.getPeerURLsList()).containsExactly("http://h:1");
         assertThat(added.getMembersList()).containsExactlyInAnyOrder(self, member);
 
-        MemberUpdateRequest update =
-                MemberUpdateRequest.newBuilder()
-                        .setID(member.getID())
-                        .addPeerURLs("http://h:2")
-                        .build();
+        MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
+                .setID(member.getID())
+                .addPeerURLs("http://h:2")
+                .build();
         assertThat(methods.answer(UPDATE, update, MemberUpdateResponse.class).getMembersList())
                 .contains(member.toBuilder().setPeerURLs(0, "http://h:2").build());
 
@@ -81,17 +78,12 @@ class ClusterServiceTest {
     @Test
     void peerUrlOfAnotherMemberIsTaken() {
         assertThat(methods.refusal(ADD, add("http://127.0.0.1:2380")))
-                .isEqualTo(
-                        new CallStatus(
-                                StatusCode.FAILED_PRECONDITION,
-                                "etcdserver: Peer URLs already exists"));
+                .isEqualTo(new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: Peer URLs already exists"));
     }
 
     @Test
     void badUrlsAreRefused() {
-        CallStatus bad =
-                new CallStatus(
-                        StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
+        CallStatus bad = new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
 
         assertThat(methods.refusal(ADD, MemberAddRequest.getDefaultInstance())).isEqualTo(bad);
         assertThat(methods.refusal(ADD, add("ftp://h:1"))).isEqualTo(bad);
@@ -101,21 +93,16 @@ class ClusterServiceTest {
 
     @Test
     void aLearnerIsMarkedUntilItIsPromoted() {
-        MemberAddRequest learner = add("http://h:1").toBuilder().setIsLearner(true).build();
+        MemberAddRequest learner =
+                add("http://h:1").toBuilder().setIsLearner(true).build();
         Member added = methods.answer(ADD, learner, MemberAddResponse.class).getMember();
         assertThat(added.getIsLearner()).isTrue();
         assertThat(list(LINEARIZABLE).getMembersList()).containsExactlyInAnyOrder(self, added);
         assertThat(methods.refusal(ADD, learner))
-                .isEqualTo(
-                        new CallStatus(
-                                StatusCode.FAILED_PRECONDITION,
-                                "etcdserver: too many learner members in cluster"));
-        assertThat(
-                        methods.answer(
-                                        PROMOTE,
-                                        promotion(added.getID()),
-                                        MemberPromoteResponse.class)
-                                .getMembersList())
+                .isEqualTo(new CallStatus(
+                        StatusCode.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster"));
+        assertThat(methods.answer(PROMOTE, promotion(added.getID()), MemberPromoteResponse.class)
+                        .getMembersList())
                 .contains(added.toBuilder().setIsLearner(false).build());
     }
 
@@ -124,8 +111,7 @@ class ClusterServiceTest {
         assertThat(methods.refusal(REMOVE, removal(123))).isEqualTo(NOT_FOUND);
         assertThat(methods.refusal(PROMOTE, promotion(123))).isEqualTo(NOT_FOUND);
         assertThat(methods.refusal(PROMOTE, promotion(self.getID())).message())
-                .isEqualTo(
-                        "etcdserver: can only promote a learner member which is in sync with leader");
+                .isEqualTo("etcdserver: can only promote a learner member which is in sync with leader");
     }
 
     @Test

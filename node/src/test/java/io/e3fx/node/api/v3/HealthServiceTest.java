@@ -31,6 +31,7 @@ class HealthServiceTest {
     }
 
     private ServingStatus status(String method, HealthCheckRequest request) {
-        return methods.answer(SERVICE + method, request, HealthCheckResponse.class).getStatus();
+        return methods.answer(SERVICE + method, request, HealthCheckResponse.class)
+                .getStatus();
     }
 }

@@ -33,17 +33,15 @@ class HealthWireTest {
 
     @Test
     void serverSaysThatItServes() throws Exception {
-        var check =
-                server.ask(
-                        "grpc.health.v1.Health/Check",
-                        HealthCheckRequest.getDefaultInstance(),
-                        HealthCheckResponse.getDefaultInstance());
-        var watch =
-                server.call(
-                        "grpc.health.v1.Health/Watch",
-                        MethodType.SERVER_STREAMING,
-                        HealthCheckRequest.getDefaultInstance(),
-                        HealthCheckResponse.getDefaultInstance());
+        var check = server.ask(
+                "grpc.health.v1.Health/Check",
+                HealthCheckRequest.getDefaultInstance(),
+                HealthCheckResponse.getDefaultInstance());
+        var watch = server.call(
+                "grpc.health.v1.Health/Watch",
+                MethodType.SERVER_STREAMING,
+                HealthCheckRequest.getDefaultInstance(),
+                HealthCheckResponse.getDefaultInstance());
         watch.sentAll();
 
         assertThat(check.next().getStatus()).isEqualTo(ServingStatus.SERVING);
@@ -55,17 +53,15 @@ class HealthWireTest {
 
     @Test
     void memberTellsItsStatusAndSendsNoSnapshot() throws Exception {
-        var status =
-                server.ask(
-                        "etcdserverpb.Maintenance/Status",
-                        StatusRequest.getDefaultInstance(),
-                        StatusResponse.getDefaultInstance());
-        var snapshot =
-                server.call(
-                        "etcdserverpb.Maintenance/Snapshot",
-                        MethodType.SERVER_STREAMING,
-                        SnapshotRequest.getDefaultInstance(),
-                        SnapshotResponse.getDefaultInstance());
+        var status = server.ask(
+                "etcdserverpb.Maintenance/Status",
+                StatusRequest.getDefaultInstance(),
+                StatusResponse.getDefaultInstance());
+        var snapshot = server.call(
+                "etcdserverpb.Maintenance/Snapshot",
+                MethodType.SERVER_STREAMING,
+                SnapshotRequest.getDefaultInstance(),
+                SnapshotResponse.getDefaultInstance());
         snapshot.sentAll();
 
         assertThat(status.next().getDbSize()).isPositive();

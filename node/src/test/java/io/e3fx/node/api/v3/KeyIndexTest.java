@@ -26,8 +26,7 @@ class KeyIndexTest {
             int reader = random.nextInt(100);
             KeyRange wanted = readers.remove(reader);
             if (wanted == null) {
-                KeyRange keys =
-                        new KeyRange(key(), random.nextBoolean() ? ByteString.EMPTY : key());
+                KeyRange keys = new KeyRange(key(), random.nextBoolean() ? ByteString.EMPTY : key());
                 readers.put(reader, keys);
                 index.add(keys, reader);
             } else {
@@ -35,11 +34,10 @@ class KeyIndexTest {
                 index.remove(wanted, reader);
             }
             ByteString key = key();
-            Set<Integer> expected =
-                    readers.entrySet().stream()
-                            .filter(entry -> entry.getValue().contains(key))
-                            .map(Map.Entry::getKey)
-                            .collect(Collectors.toSet());
+            Set<Integer> expected = readers.entrySet().stream()
+                    .filter(entry -> entry.getValue().contains(key))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet());
             assertThat(wanting(key)).as("step %d, %s", i, key).isEqualTo(expected);
             assertThat(index.size()).isEqualTo(readers.size());
             found += expected.size();
@@ -56,10 +54,9 @@ class KeyIndexTest {
     /** Of few letters, the lowest byte among them; some are longer than any beginning that is looked up. */
     private ByteString key() {
         String start = random.nextInt(4) == 0 ? "a".repeat(LONG) : "";
-        return ByteString.of(
-                start
-                        + random.ints(random.nextInt(4), 0, 3)
-                                .mapToObj(letter -> "\0ab".substring(letter, letter + 1))
-                                .collect(Collectors.joining()));
+        return ByteString.of(start
+                + random.ints(random.nextInt(4), 0, 3)
+                        .mapToObj(letter -> "\0ab".substring(letter, letter + 1))
+                        .collect(Collectors.joining()));
     }
 }

@@ -17,30 +17,25 @@ class KvServiceTest {
 
     @Test
     void requestMayBeAsLongAsTheLimitAndNoByteLonger() {
-        assertThat(
-                        methods.answer("/etcdserverpb.KV/Put", put(999), PutResponse.class)
-                                .getHeader()
-                                .getRevision())
+        assertThat(methods.answer("/etcdserverpb.KV/Put", put(999), PutResponse.class)
+                        .getHeader()
+                        .getRevision())
                 .isEqualTo(2);
         assertThat(methods.refusal("/etcdserverpb.KV/Put", put(1000)))
-                .isEqualTo(
-                        new CallStatus(
-                                StatusCode.INVALID_ARGUMENT, "etcdserver: request is too large"));
+                .isEqualTo(new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: request is too large"));
     }
 
     @Test
     void anOperationThatIsNoneIsRefused() {
-        TxnRequest empty =
-                TxnRequest.newBuilder().addFailure(RequestOp.getDefaultInstance()).build();
-        TxnRequest around =
-                TxnRequest.newBuilder()
-                        .addSuccess(RequestOp.newBuilder().setRequestTxn(empty))
-                        .build();
+        TxnRequest empty = TxnRequest.newBuilder()
+                .addFailure(RequestOp.getDefaultInstance())
+                .build();
+        TxnRequest around = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestTxn(empty))
+                .build();
         for (TxnRequest request : List.of(empty, around)) {
             assertThat(methods.refusal("/etcdserverpb.KV/Txn", request))
-                    .isEqualTo(
-                            new CallStatus(
-                                    StatusCode.INVALID_ARGUMENT, "etcdserver: key not found"));
+                    .isEqualTo(new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: key not found"));
         }
     }
 

@@ -40,18 +40,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class LargeResponsesWireTest {
     private static final long LEASE = 7;
-    private static final List<String> KEYS =
-            IntStream.range(10_000, 10_100 + EventReader.MAX_EVENTS)
-                    .mapToObj(i -> "k" + i)
-                    .toList();
+    private static final List<String> KEYS = IntStream.range(10_000, 10_100 + EventReader.MAX_EVENTS)
+            .mapToObj(i -> "k" + i)
+            .toList();
     private static final RangeRequest ALL =
             RangeRequest.newBuilder().setKey(bytes("k")).setRangeEnd(bytes("l")).build();
-    private static final DeleteRangeRequest DELETE_ALL =
-            DeleteRangeRequest.newBuilder()
-                    .setKey(bytes("k"))
-                    .setRangeEnd(bytes("l"))
-                    .setPrevKv(true)
-                    .build();
+    private static final DeleteRangeRequest DELETE_ALL = DeleteRangeRequest.newBuilder()
+            .setKey(bytes("k"))
+            .setRangeEnd(bytes("l"))
+            .setPrevKv(true)
+            .build();
 
     private V3Server server;
 
@@ -76,14 +74,13 @@ class LargeResponsesWireTest {
     void aRangeHonoursItsOptions(int limit) throws Exception {
         long revision = server.store().revision();
         server.apply(WatchedStore.deleting(KEYS.getLast()));
-        RangeRequest request =
-                ALL.toBuilder()
-                        .setRevision(revision)
-                        .setLimit(limit)
-                        .setKeysOnly(true)
-                        .setSortTarget(RangeRequest.SortTarget.MOD)
-                        .setSortOrder(RangeRequest.SortOrder.DESCEND)
-                        .build();
+        RangeRequest request = ALL.toBuilder()
+                .setRevision(revision)
+                .setLimit(limit)
+                .setKeysOnly(true)
+                .setSortTarget(RangeRequest.SortTarget.MOD)
+                .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                .build();
 
         RangeResponse response = ask("KV/Range", request, RangeResponse.getDefaultInstance());
 
@@ -96,14 +93,12 @@ class LargeResponsesWireTest {
     @Test
     void eachOperationOfATransactionSeesTheStoreOfItsTurn() throws Exception {
         RequestOp get = RequestOp.newBuilder().setRequestRange(ALL).build();
-        TxnRequest request =
-                TxnRequest.newBuilder()
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestTxn(TxnRequest.newBuilder().addSuccess(get)))
-                        .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(DELETE_ALL))
-                        .addSuccess(get)
-                        .build();
+        TxnRequest request = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestTxn(TxnRequest.newBuilder().addSuccess(get)))
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(DELETE_ALL))
+                .addSuccess(get)
+                .build();
 
         TxnResponse response = ask("KV/Txn", request, TxnResponse.getDefaultInstance());
 
@@ -119,20 +114,14 @@ class LargeResponsesWireTest {
     @ValueSource(booleans = {false, true})
     void aWatcherGetsALargeRevisionBetweenItsNeighbours(boolean fragment) throws Exception {
         long start = server.store().revision();
-        DeleteRangeResponse deleted =
-                ask("KV/DeleteRange", DELETE_ALL, DeleteRangeResponse.getDefaultInstance());
+        DeleteRangeResponse deleted = ask("KV/DeleteRange", DELETE_ALL, DeleteRangeResponse.getDefaultInstance());
         server.apply(WatchedStore.putting("k", "later"));
 
-        var watch =
-                server.call(
-                        "etcdserverpb.Watch/Watch",
-                        MethodType.BIDI_STREAMING,
-                        creation(
-                                range("k", "l")
-                                        .setStartRevision(start)
-                                        .setPrevKv(true)
-                                        .setFragment(fragment)),
-                        WatchResponse.getDefaultInstance());
+        var watch = server.call(
+                "etcdserverpb.Watch/Watch",
+                MethodType.BIDI_STREAMING,
+                creation(range("k", "l").setStartRevision(start).setPrevKv(true).setFragment(fragment)),
+                WatchResponse.getDefaultInstance());
 
         assertThat(watch.next().getCreated()).isTrue();
         assertThat(watch.next().getEventsList()).hasSize(1);
@@ -144,8 +133,7 @@ class LargeResponsesWireTest {
         } while (response.getFragment());
         assertThat(response.getEventsCount() < KEYS.size()).isEqualTo(fragment);
         assertThat(keys(deleted.getPrevKvsList())).isEqualTo(KEYS);
-        assertThat(events.stream().map(Event::getPrevKv).toList())
-                .isEqualTo(deleted.getPrevKvsList());
+        assertThat(events.stream().map(Event::getPrevKv).toList()).isEqualTo(deleted.getPrevKvsList());
         assertThat(WatchTalk.inShort(watch.next())).endsWith(" k=later");
     }
 
@@ -153,16 +141,12 @@ class LargeResponsesWireTest {
     void leasesAndTheirKeysAreListed() throws Exception {
         IntStream.range(100, 1_100).forEach(id -> server.apply(new V3Request.LeaseGrant(id, 60)));
 
-        var ttl =
-                ask(
-                        "Lease/LeaseTimeToLive",
-                        LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build(),
-                        LeaseTimeToLiveResponse.getDefaultInstance());
-        var leases =
-                ask(
-                        "Lease/LeaseLeases",
-                        LeaseLeasesRequest.getDefaultInstance(),
-                        LeaseLeasesResponse.getDefaultInstance());
+        var ttl = ask(
+                "Lease/LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build(),
+                LeaseTimeToLiveResponse.getDefaultInstance());
+        var leases = ask(
+                "Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance());
 
         assertThat(ttl.getGrantedTTL()).isEqualTo(60);
         assertThat(ttl.getKeysList().stream().map(ByteString::toStringUtf8).toList())
@@ -175,18 +159,18 @@ class LargeResponsesWireTest {
         String value = "x".repeat(1 << 20);
         KEYS.subList(0, 17).forEach(key -> server.apply(WatchedStore.putting(key, value)));
         RequestOp get = RequestOp.newBuilder().setRequestRange(ALL).build();
-        TxnRequest request =
-                TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(128, get)).build();
+        TxnRequest request = TxnRequest.newBuilder()
+                .addAllSuccess(Collections.nCopies(128, get))
+                .build();
 
-        Status status =
-                server.ask("etcdserverpb.KV/Txn", request, TxnResponse.getDefaultInstance()).end();
+        Status status = server.ask("etcdserverpb.KV/Txn", request, TxnResponse.getDefaultInstance())
+                .end();
 
         assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(status.getDescription()).contains("trying to send message larger than max");
     }
 
-    private <R extends Message> R ask(String method, Message request, R emptyResponse)
-            throws Exception {
+    private <R extends Message> R ask(String method, Message request, R emptyResponse) throws Exception {
         return server.ask("etcdserverpb." + method, request, emptyResponse).next();
     }
 

@@ -51,24 +51,19 @@ class LeaseWireTest {
         assertThat(granted.getID()).isPositive();
         assertThat(granted.getTTL()).isEqualTo(2);
         assertThat(granted.getHeader().getRevision()).isEqualTo(1);
-        assertThat(
-                        ask(
-                                        "Leases",
-                                        LeaseLeasesRequest.getDefaultInstance(),
-                                        LeaseLeasesResponse.getDefaultInstance())
-                                .getLeasesList())
+        assertThat(ask("Leases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance())
+                        .getLeasesList())
                 .containsExactly(LeaseStatus.newBuilder().setID(granted.getID()).build());
     }
 
     @Test
     void renewalsAreAnsweredInOneStreamThoseOfUnknownLeasesToo() throws Exception {
         var _ = grant(7, 60);
-        var stream =
-                server.call(
-                        SERVICE + "KeepAlive",
-                        MethodType.BIDI_STREAMING,
-                        LeaseKeepAliveRequest.newBuilder().setID(7).build(),
-                        LeaseKeepAliveResponse.getDefaultInstance());
+        var stream = server.call(
+                SERVICE + "KeepAlive",
+                MethodType.BIDI_STREAMING,
+                LeaseKeepAliveRequest.newBuilder().setID(7).build(),
+                LeaseKeepAliveResponse.getDefaultInstance());
         assertThat(stream.next().getTTL()).isEqualTo(60);
 
         stream.send(LeaseKeepAliveRequest.newBuilder().setID(8).build());
@@ -89,8 +84,7 @@ class LeaseWireTest {
         LeaseTimeToLiveResponse left = timeToLive(7);
         assertThat(left.getTTL()).isEqualTo(58);
         assertThat(left.getGrantedTTL()).isEqualTo(60);
-        assertThat(left.getKeysList())
-                .containsExactly(com.google.protobuf.ByteString.copyFromUtf8("a"));
+        assertThat(left.getKeysList()).containsExactly(com.google.protobuf.ByteString.copyFromUtf8("a"));
     }
 
     @Test
@@ -106,23 +100,21 @@ class LeaseWireTest {
 
     @Test
     void revokingAnUnknownLeaseIsAnError() throws Exception {
-        Status status =
-                server.ask(
-                                SERVICE + "Revoke",
-                                LeaseRevokeRequest.newBuilder().setID(7).build(),
-                                LeaseRevokeResponse.getDefaultInstance())
-                        .end();
+        Status status = server.ask(
+                        SERVICE + "Revoke",
+                        LeaseRevokeRequest.newBuilder().setID(7).build(),
+                        LeaseRevokeResponse.getDefaultInstance())
+                .end();
 
         assertThat(status.getCode()).isEqualTo(Status.Code.NOT_FOUND);
         assertThat(status.getDescription()).isEqualTo("etcdserver: requested lease not found");
     }
 
     private LeaseGrantResponse grant(long id, long ttlSeconds) throws Exception {
-        LeaseGrantResponse granted =
-                ask(
-                        "Grant",
-                        LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds).build(),
-                        LeaseGrantResponse.getDefaultInstance());
+        LeaseGrantResponse granted = ask(
+                "Grant",
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds).build(),
+                LeaseGrantResponse.getDefaultInstance());
         server.tick();
         return granted;
     }
@@ -134,8 +126,7 @@ class LeaseWireTest {
                 LeaseTimeToLiveResponse.getDefaultInstance());
     }
 
-    private <Q extends Message, R extends Message> R ask(String method, Q request, R emptyAnswer)
-            throws Exception {
+    private <Q extends Message, R extends Message> R ask(String method, Q request, R emptyAnswer) throws Exception {
         return server.ask(SERVICE + method, request, emptyAnswer).next();
     }
 }

@@ -60,11 +60,10 @@ class LockQueueWireTest {
         var waiting = lock(0x2b);
         await(() -> keys().size() == 2);
 
-        var unlocked =
-                server.ask(
-                        "v3lockpb.Lock/Unlock",
-                        UnlockRequest.newBuilder().setKey(first.getKey()).build(),
-                        UnlockResponse.getDefaultInstance());
+        var unlocked = server.ask(
+                "v3lockpb.Lock/Unlock",
+                UnlockRequest.newBuilder().setKey(first.getKey()).build(),
+                UnlockResponse.getDefaultInstance());
         assertThat(unlocked.next().getHeader().getRevision()).isEqualTo(4);
         LockResponse second = waiting.next();
         assertThat(second.getKey().toStringUtf8()).isEqualTo("n/2b");
@@ -118,19 +117,16 @@ class LockQueueWireTest {
     void allErrorsHaveTheSameStatus() throws Exception {
         assertUnknown(lock(5).end(), "etcdserver: requested lease not found");
         assertUnknown(leader().end(), "election: no leader");
-        assertUnknown(
-                proclaim(ProclaimRequest.getDefaultInstance()).end(),
-                "\"leader\" field must be provided");
+        assertUnknown(proclaim(ProclaimRequest.getDefaultInstance()).end(), "\"leader\" field must be provided");
     }
 
     @Test
     void leaderIsObservedWithAllThatItProclaims() throws Exception {
-        var observer =
-                server.call(
-                        ELECTION + "Observe",
-                        MethodType.SERVER_STREAMING,
-                        LeaderRequest.newBuilder().setName(NAME).build(),
-                        LeaderResponse.getDefaultInstance());
+        var observer = server.call(
+                ELECTION + "Observe",
+                MethodType.SERVER_STREAMING,
+                LeaderRequest.newBuilder().setName(NAME).build(),
+                LeaderResponse.getDefaultInstance());
         observer.sentAll();
         LeaderKey one = campaign(0x1a, "one").next().getLeader();
         var next = campaign(0x2b, "other");
@@ -139,12 +135,11 @@ class LockQueueWireTest {
             var _ = proclaim(one, value).next();
         }
         assertThat(leader().next().getKv().getValue().toStringUtf8()).isEqualTo("three");
-        var _ =
-                server.ask(
-                                ELECTION + "Resign",
-                                ResignRequest.newBuilder().setLeader(one).build(),
-                                ResignResponse.getDefaultInstance())
-                        .next();
+        var _ = server.ask(
+                        ELECTION + "Resign",
+                        ResignRequest.newBuilder().setLeader(one).build(),
+                        ResignResponse.getDefaultInstance())
+                .next();
 
         for (String value : List.of("one", "two", "three", "other")) {
             assertThat(observer.next().getKv().getValue().toStringUtf8()).isEqualTo(value);
@@ -178,13 +173,11 @@ class LockQueueWireTest {
                 LeaderResponse.getDefaultInstance());
     }
 
-    private ListeningClient<ProclaimRequest, ProclaimResponse> proclaim(
-            LeaderKey leader, String value) {
-        return proclaim(
-                ProclaimRequest.newBuilder()
-                        .setLeader(leader)
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .build());
+    private ListeningClient<ProclaimRequest, ProclaimResponse> proclaim(LeaderKey leader, String value) {
+        return proclaim(ProclaimRequest.newBuilder()
+                .setLeader(leader)
+                .setValue(ByteString.copyFromUtf8(value))
+                .build());
     }
 
     private ListeningClient<ProclaimRequest, ProclaimResponse> proclaim(ProclaimRequest request) {

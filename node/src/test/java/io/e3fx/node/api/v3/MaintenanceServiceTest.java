@@ -65,16 +65,15 @@ class MaintenanceServiceTest {
 
     @Test
     void alarmThatIsSetByHandRefusesWritesUntilItIsTakenOff() {
-        AlarmMember alarm =
-                AlarmMember.newBuilder().setMemberID(self).setAlarm(AlarmType.NOSPACE).build();
+        AlarmMember alarm = AlarmMember.newBuilder()
+                .setMemberID(self)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
         assertThat(alarm(AlarmAction.ACTIVATE).getAlarmsList()).containsExactly(alarm);
         assertThat(alarm(AlarmAction.GET).getAlarmsList()).containsExactly(alarm);
 
         assertThat(methods.refusal(PUT, PAIR))
-                .isEqualTo(
-                        new CallStatus(
-                                StatusCode.RESOURCE_EXHAUSTED,
-                                "etcdserver: mvcc: database space exceeded"));
+                .isEqualTo(new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"));
         assertThat(status().getErrorsList())
                 .containsExactly("memberID:" + Long.toUnsignedString(self) + " alarm:NOSPACE ");
 
@@ -85,10 +84,13 @@ class MaintenanceServiceTest {
 
     @Test
     void alarmWithoutAKindChangesNothing() {
-        AlarmRequest request =
-                AlarmRequest.newBuilder().setAction(AlarmAction.ACTIVATE).setMemberID(1).build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmAction.ACTIVATE)
+                .setMemberID(1)
+                .build();
 
-        assertThat(methods.answer(SERVICE + "Alarm", request, AlarmResponse.class).getAlarmsList())
+        assertThat(methods.answer(SERVICE + "Alarm", request, AlarmResponse.class)
+                        .getAlarmsList())
                 .isEmpty();
         assertThat(alarm(AlarmAction.GET).getAlarmsList()).isEmpty();
     }
@@ -110,11 +112,8 @@ class MaintenanceServiceTest {
         compact(CompactionRequest.newBuilder().setRevision(3001));
         assertThat(isSweepLeft()).isTrue();
 
-        DefragmentResponse done =
-                methods.answer(
-                        SERVICE + "Defragment",
-                        DefragmentRequest.getDefaultInstance(),
-                        DefragmentResponse.class);
+        DefragmentResponse done = methods.answer(
+                SERVICE + "Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.class);
 
         assertThat(done).isEqualTo(DefragmentResponse.getDefaultInstance());
         assertThat(isSweepLeft()).isFalse();
@@ -133,9 +132,7 @@ class MaintenanceServiceTest {
 
         assertThat(hash(5).getHash()).isEqualTo(unswept.getHash());
         assertThat(unswept.getCompactRevision()).isEqualTo(4);
-        HashResponse whole =
-                methods.answer(
-                        SERVICE + "Hash", HashRequest.getDefaultInstance(), HashResponse.class);
+        HashResponse whole = methods.answer(SERVICE + "Hash", HashRequest.getDefaultInstance(), HashResponse.class);
         assertThat(whole.getHash()).isEqualTo(hash(0).getHash());
     }
 
@@ -152,14 +149,15 @@ class MaintenanceServiceTest {
 
     @Test
     void leaderHandsOverToMembersAlone() {
-        MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(self).build();
+        MoveLeaderRequest request =
+                MoveLeaderRequest.newBuilder().setTargetID(self).build();
         methods.answer(SERVICE + "MoveLeader", request, MoveLeaderResponse.class);
-        assertThat(methods.administration.madeLeader()).contains(methods.member.self().id());
+        assertThat(methods.administration.madeLeader())
+                .contains(methods.member.self().id());
 
         assertThat(refusalToMove(1)).isEqualTo("etcdserver: bad leader transferee");
         methods.administration.failWith(new NotPossibleException("it is 2000 entries behind"));
-        assertThat(refusalToMove(self))
-                .isEqualTo("etcdserver: leader not moved: it is 2000 entries behind");
+        assertThat(refusalToMove(self)).isEqualTo("etcdserver: leader not moved: it is 2000 entries behind");
         methods.consensus.loseLeader();
         assertThat(refusalToMove(self)).isEqualTo("etcdserver: not leader");
     }
@@ -173,14 +171,12 @@ class MaintenanceServiceTest {
         assertThat(downgrade(DowngradeAction.VALIDATE, "x")).isEqualTo(badFormat);
         assertThat(downgrade(DowngradeAction.ENABLE, "3.3")).isEqualTo(badVersion);
         assertThat(downgrade(DowngradeAction.VALIDATE, "3.5.0")).isEqualTo(badVersion);
-        assertThat(downgrade(DowngradeAction.CANCEL, ""))
-                .isEqualTo("etcdserver: no inflight downgrade job");
+        assertThat(downgrade(DowngradeAction.CANCEL, "")).isEqualTo("etcdserver: no inflight downgrade job");
     }
 
     @Test
     void snapshotNamesWhatThereIsInstead() {
-        CallStatus refusal =
-                methods.refusal(SERVICE + "Snapshot", SnapshotRequest.getDefaultInstance());
+        CallStatus refusal = methods.refusal(SERVICE + "Snapshot", SnapshotRequest.getDefaultInstance());
 
         assertThat(refusal.code()).isEqualTo(StatusCode.UNIMPLEMENTED);
         assertThat(refusal.message()).contains("e3fx save");
@@ -191,23 +187,20 @@ class MaintenanceServiceTest {
     }
 
     private StatusResponse status() {
-        return methods.answer(
-                SERVICE + "Status", StatusRequest.getDefaultInstance(), StatusResponse.class);
+        return methods.answer(SERVICE + "Status", StatusRequest.getDefaultInstance(), StatusResponse.class);
     }
 
     private AlarmResponse alarm(AlarmAction action) {
-        AlarmRequest request =
-                AlarmRequest.newBuilder()
-                        .setAction(action)
-                        .setMemberID(self)
-                        .setAlarm(AlarmType.NOSPACE)
-                        .build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(action)
+                .setMemberID(self)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
         return methods.answer(SERVICE + "Alarm", request, AlarmResponse.class);
     }
 
     private CompactionResponse compact(CompactionRequest.Builder request) {
-        return methods.answer(
-                "/etcdserverpb.KV/Compact", request.build(), CompactionResponse.class);
+        return methods.answer("/etcdserverpb.KV/Compact", request.build(), CompactionResponse.class);
     }
 
     private HashKVResponse hash(long revision) {
@@ -219,13 +212,16 @@ class MaintenanceServiceTest {
     }
 
     private String refusalToMove(long target) {
-        MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(target).build();
+        MoveLeaderRequest request =
+                MoveLeaderRequest.newBuilder().setTargetID(target).build();
         return methods.refusal(SERVICE + "MoveLeader", request).message();
     }
 
     private String downgrade(DowngradeAction action, String version) {
-        DowngradeRequest request =
-                DowngradeRequest.newBuilder().setAction(action).setVersion(version).build();
+        DowngradeRequest request = DowngradeRequest.newBuilder()
+                .setAction(action)
+                .setVersion(version)
+                .build();
         return methods.refusal(SERVICE + "Downgrade", request).message();
     }
 

@@ -16,20 +16,17 @@ class MaintenanceWireTest extends WireTest {
     @Test
     void membersAreListed() throws IOException {
         assertThat(post("cluster/member/list", "{\"linearizable\":true}").body())
-                .isEqualTo(
-                        "{\"header\":{"
-                                + HEADER
-                                + ",\"raft_term\":\"1\"},\"members\":[{\"ID\":\""
-                                + MEMBER
-                                + "\",\"name\":\"default\",\"peerURLs\":[\"http://localhost:2380\"],"
-                                + "\"clientURLs\":[\"http://127.0.0.1:0\"]}]}");
+                .isEqualTo("{\"header\":{"
+                        + HEADER
+                        + ",\"raft_term\":\"1\"},\"members\":[{\"ID\":\""
+                        + MEMBER
+                        + "\",\"name\":\"default\",\"peerURLs\":[\"http://localhost:2380\"],"
+                        + "\"clientURLs\":[\"http://127.0.0.1:0\"]}]}");
     }
 
     @Test
     void fullStoreRefusesWritesOfTheV3ApiAlone() throws IOException {
-        post(
-                "maintenance/alarm",
-                "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"1\"}");
+        post("maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"1\"}");
 
         Answer refused = post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
         assertThat(refused.status()).isEqualTo(429);
@@ -37,7 +34,8 @@ class MaintenanceWireTest extends WireTest {
         assertThat(client.send("PUT", "/v2/keys/a?value=b").answer().status()).isEqualTo(201);
 
         post("maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"alarm\":\"NOSPACE\"}");
-        assertThat(post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}").status()).isEqualTo(200);
+        assertThat(post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}").status())
+                .isEqualTo(200);
     }
 
     @Test

@@ -67,8 +67,7 @@ class RightsWireTest {
         server.apply(new V3AuthChange.GrantRole("root", "root"));
         server.apply(new V3AuthChange.AddRole("r"));
         server.apply(
-                new V3AuthChange.GrantPermission(
-                        "r", new V3Permission(V3Permission.Type.READWRITE, KeyRange.of(A))));
+                new V3AuthChange.GrantPermission("r", new V3Permission(V3Permission.Type.READWRITE, KeyRange.of(A))));
         server.apply(new V3AuthChange.GrantRole("ann", "r"));
         server.apply(new V3AuthChange.Enable());
     }
@@ -100,19 +99,16 @@ class RightsWireTest {
 
     @Test
     void noMethodAnswersAStranger() {
-        assertThat(methods())
-                .hasSizeGreaterThan(30)
-                .allSatisfy(method -> {
-                    ListeningClient<DynamicMessage, DynamicMessage> call =
-                            server.call(
-                                    method.getService().getFullName() + "/" + method.getName(),
-                                    type(method),
-                                    DynamicMessage.getDefaultInstance(method.getInputType()),
-                                    DynamicMessage.getDefaultInstance(method.getOutputType()));
-                    call.sentAll();
+        assertThat(methods()).hasSizeGreaterThan(30).allSatisfy(method -> {
+            ListeningClient<DynamicMessage, DynamicMessage> call = server.call(
+                    method.getService().getFullName() + "/" + method.getName(),
+                    type(method),
+                    DynamicMessage.getDefaultInstance(method.getInputType()),
+                    DynamicMessage.getDefaultInstance(method.getOutputType()));
+            call.sentAll();
 
-                    assertThat(call.end().getCode()).isNotEqualTo(Status.Code.OK);
-                });
+            assertThat(call.end().getCode()).isNotEqualTo(Status.Code.OK);
+        });
     }
 
     private static MethodType type(MethodDescriptor method) {
@@ -129,10 +125,8 @@ class RightsWireTest {
 
         for (String name : List.of("token", "authorization")) {
             assertThat(put("a", Map.of(name, token))).isEqualTo("OK ");
-            assertThat(put("b", Map.of(name, token)))
-                    .isEqualTo("PERMISSION_DENIED etcdserver: permission denied");
-            assertThat(put("a", Map.of(name, "x" + token)))
-                    .isEqualTo("UNAUTHENTICATED etcdserver: invalid auth token");
+            assertThat(put("b", Map.of(name, token))).isEqualTo("PERMISSION_DENIED etcdserver: permission denied");
+            assertThat(put("a", Map.of(name, "x" + token))).isEqualTo("UNAUTHENTICATED etcdserver: invalid auth token");
         }
         assertThat(put("a", Map.of())).isEqualTo("INVALID_ARGUMENT etcdserver: user name is empty");
     }
@@ -160,26 +154,23 @@ class RightsWireTest {
 
         assertThat(login("bob", "pw")).isNotEmpty();
         assertThat(end("Auth/Authenticate", credentials("bob", "no"), LOGGED_IN, Map.of()))
-                .isEqualTo(
-                        "INVALID_ARGUMENT etcdserver: authentication failed, invalid user ID or password");
+                .isEqualTo("INVALID_ARGUMENT etcdserver: authentication failed, invalid user ID or password");
         assertThat(end("Auth/Authenticate", credentials("cat", "pw"), LOGGED_IN, Map.of()))
-                .isEqualTo(
-                        "UNKNOWN auth: authentication failed, password was given for no password user");
+                .isEqualTo("UNKNOWN auth: authentication failed, password was given for no password user");
     }
 
     @Test
     void anotherPasswordEndsTheTokensOfTheOldOne() throws Exception {
         Map<String, String> root = Map.of("token", login("root", "root"));
         Map<String, String> ann = Map.of("token", login("ann", "ann"));
-        var _ =
-                answer(
-                        "Auth/UserChangePassword",
-                        AuthUserChangePasswordRequest.newBuilder()
-                                .setName("ann")
-                                .setPassword("")
-                                .build(),
-                        AuthUserChangePasswordResponse.getDefaultInstance(),
-                        root);
+        var _ = answer(
+                "Auth/UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName("ann")
+                        .setPassword("")
+                        .build(),
+                AuthUserChangePasswordResponse.getDefaultInstance(),
+                root);
 
         assertThat(put("a", ann)).isEqualTo("UNAUTHENTICATED etcdserver: invalid auth token");
         assertThat(put("a", Map.of("token", login("ann", "")))).isEqualTo("OK ");
@@ -190,12 +181,9 @@ class RightsWireTest {
     void renewalNeedsTheRightToTheKeysOfTheLease() throws Exception {
         server.apply(new V3Request.LeaseGrant(7, 60));
         server.apply(
-                new V3Request.Put(
-                        io.e3fx.node.v3.ByteString.of("b"),
-                        io.e3fx.node.v3.ByteString.EMPTY,
-                        7,
-                        Set.of()));
-        LeaseKeepAliveRequest renewal = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+                new V3Request.Put(io.e3fx.node.v3.ByteString.of("b"), io.e3fx.node.v3.ByteString.EMPTY, 7, Set.of()));
+        LeaseKeepAliveRequest renewal =
+                LeaseKeepAliveRequest.newBuilder().setID(7).build();
 
         var ofAnn = keepAlive(renewal, "ann");
         assertThat(ofAnn.end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
@@ -218,20 +206,18 @@ class RightsWireTest {
     void rootSeesUsersAndTheRevisionOfTheirLastChange() throws Exception {
         Map<String, String> root = Map.of("token", login("root", "root"));
 
-        assertThat(
-                        answer(
-                                        "Auth/UserList",
-                                        AuthUserListRequest.getDefaultInstance(),
-                                        AuthUserListResponse.getDefaultInstance(),
-                                        root)
-                                .getUsersList())
+        assertThat(answer(
+                                "Auth/UserList",
+                                AuthUserListRequest.getDefaultInstance(),
+                                AuthUserListResponse.getDefaultInstance(),
+                                root)
+                        .getUsersList())
                 .containsExactly("ann", "root");
-        AuthStatusResponse status =
-                answer(
-                        "Auth/AuthStatus",
-                        AuthStatusRequest.getDefaultInstance(),
-                        AuthStatusResponse.getDefaultInstance(),
-                        root);
+        AuthStatusResponse status = answer(
+                "Auth/AuthStatus",
+                AuthStatusRequest.getDefaultInstance(),
+                AuthStatusResponse.getDefaultInstance(),
+                root);
         assertThat(status.getEnabled()).isTrue();
         assertThat(status.getAuthRevision()).isEqualTo(7);
     }
@@ -246,7 +232,10 @@ class RightsWireTest {
     }
 
     private static AuthenticateRequest credentials(String user, String password) {
-        return AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
+        return AuthenticateRequest.newBuilder()
+                .setName(user)
+                .setPassword(password)
+                .build();
     }
 
     private String put(String key, Map<String, String> metadata) throws Exception {
@@ -265,17 +254,13 @@ class RightsWireTest {
                 metadata);
     }
 
-    private <R extends Message> String end(
-            String method, Message request, R emptyAnswer, Map<String, String> metadata)
+    private <R extends Message> String end(String method, Message request, R emptyAnswer, Map<String, String> metadata)
             throws Exception {
         Status status = ask(method, request, emptyAnswer, metadata).end();
-        return status.getCode()
-                + " "
-                + (status.getDescription() == null ? "" : status.getDescription());
+        return status.getCode() + " " + (status.getDescription() == null ? "" : status.getDescription());
     }
 
-    private <R extends Message> R answer(
-            String method, Message request, R emptyAnswer, Map<String, String> metadata)
+    private <R extends Message> R answer(String method, Message request, R emptyAnswer, Map<String, String> metadata)
             throws Exception {
         return ask(method, request, emptyAnswer, metadata).next();
     }
@@ -283,8 +268,7 @@ class RightsWireTest {
     private <R extends Message> ListeningClient<Message, R> ask(
             String method, Message request, R emptyAnswer, Map<String, String> metadata) {
         ListeningClient<Message, R> call =
-                server.call(
-                        "etcdserverpb." + method, MethodType.UNARY, request, emptyAnswer, metadata);
+                server.call("etcdserverpb." + method, MethodType.UNARY, request, emptyAnswer, metadata);
         call.sentAll();
         return call;
     }

@@ -38,8 +38,7 @@ class RpcPermissionsTest {
      * <p>Roles cover the keys that start with a. Lease 7 has the key ae/7, which leads the election ae. Status differs from etcd
      * 3.5.30, which requires root (docs/etcd.md).
      */
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"
             KV/Range                   | ROOT      | ANYONE | key: "a" range_end: "c"
             KV/Put                     | WRITE     | ANYONE | key: "a"
@@ -110,11 +109,9 @@ class RpcPermissionsTest {
     private static final String ANONYMOUS = "";
 
     /** The users READ, WRITE and READWRITE each have one role of the same name, with that permission. */
-    private static final List<String> CALLERS =
-            List.of(ANONYMOUS, "roleless", "READ", "WRITE", "READWRITE", "root");
+    private static final List<String> CALLERS = List.of(ANONYMOUS, "roleless", "READ", "WRITE", "READWRITE", "root");
 
-    private static final V2PasswordHash V2_HASH =
-            new V2PasswordHash(BCrypt.hashpw("p", BCrypt.gensalt("$2b", 4)));
+    private static final V2PasswordHash V2_HASH = new V2PasswordHash(BCrypt.hashpw("p", BCrypt.gensalt("$2b", 4)));
 
     enum Required {
         ANYONE,
@@ -144,12 +141,7 @@ class RpcPermissionsTest {
     static Stream<Row> rows() {
         return TABLE.lines()
                 .map(line -> line.split(" *\\| *", -1))
-                .map(cells ->
-                        new Row(
-                                cells[0],
-                                Required.valueOf(cells[1]),
-                                Required.valueOf(cells[2]),
-                                cells[3]));
+                .map(cells -> new Row(cells[0], Required.valueOf(cells[1]), Required.valueOf(cells[2]), cells[3]));
     }
 
     @Test
@@ -179,19 +171,16 @@ class RpcPermissionsTest {
     private static boolean isPermitted(Row row, String caller, Command<?> enable) {
         ServedMethods served = populated();
         served.consensus.propose(enable).join();
-        Rpc<?, ?> method =
-                methods(served)
-                        .filter(rpc -> name(rpc).equals(row.method()))
-                        .findAny()
-                        .orElseThrow();
+        Rpc<?, ?> method = methods(served)
+                .filter(rpc -> name(rpc).equals(row.method()))
+                .findAny()
+                .orElseThrow();
         Optional<String> user = Optional.of(caller).filter(name -> !name.equals(ANONYMOUS));
-        String error =
-                switch (ServedMethods.first(method, request(method, row), user)) {
-                    case AnswerStream.Next.End<?>(var status) -> status.message();
-                    case AnswerStream.Next.Answer<?>(WatchResponse watch) ->
-                            watch.getCancelReason();
-                    case AnswerStream.Next.Answer<?> _, AnswerStream.Next.Nothing<?> _ -> "";
-                };
+        String error = switch (ServedMethods.first(method, request(method, row), user)) {
+            case AnswerStream.Next.End<?>(var status) -> status.message();
+            case AnswerStream.Next.Answer<?>(WatchResponse watch) -> watch.getCancelReason();
+            case AnswerStream.Next.Answer<?> _, AnswerStream.Next.Nothing<?> _ -> "";
+        };
         return !error.contains("permission denied") && !error.contains("user name is empty");
     }
 
@@ -231,18 +220,15 @@ class RpcPermissionsTest {
                 .forEach(request -> commands.add(new Command.OfV3<>(request, Instant.EPOCH)));
         for (String user : Required.USER.callers()) {
             commands.add(command(new V3AuthChange.AddUser(user, Optional.empty())));
-            commands.add(
-                    new Command.ChangeAuth(
-                            new V2AuthChange.PutUser(user, Optional.of(V2_HASH), TextList.ABSENT),
-                            Instant.EPOCH));
+            commands.add(new Command.ChangeAuth(
+                    new V2AuthChange.PutUser(user, Optional.of(V2_HASH), TextList.ABSENT), Instant.EPOCH));
         }
         commands.add(command(new V3AuthChange.GrantRole("root", "root")));
         KeyRange keys = new KeyRange(ByteString.of("a"), ByteString.of("b"));
         for (V3Permission.Type type : V3Permission.Type.values()) {
             String name = type.name();
             commands.add(command(new V3AuthChange.AddRole(name)));
-            commands.add(
-                    command(new V3AuthChange.GrantPermission(name, new V3Permission(type, keys))));
+            commands.add(command(new V3AuthChange.GrantPermission(name, new V3Permission(type, keys))));
             commands.add(command(new V3AuthChange.GrantRole(name, name)));
         }
         commands.build().forEach(command -> served.consensus.propose(command).join());

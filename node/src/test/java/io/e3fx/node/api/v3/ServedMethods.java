@@ -38,43 +38,34 @@ final class ServedMethods {
 
     ServedMethods() {
         Membership membership =
-                Membership.founding(
-                        Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
+                Membership.founding(Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
         ServedMember.Self self =
-                new ServedMember.Self(
-                        membership.members().getFirst().id(), "one", Instant.EPOCH, List.of());
+                new ServedMember.Self(membership.members().getFirst().id(), "one", Instant.EPOCH, List.of());
         consensus = new InMemoryConsensus(self.id(), State.founding(membership), feed);
         administration = new InMemoryAdministration(consensus);
         Readiness readiness = new Readiness(Duration.ofSeconds(5));
         InstantSource clock = InstantSource.system();
-        member =
-                new ServedMember(
-                        self,
-                        consensus,
-                        administration,
-                        MemberCounters.startingAt(ReadCounts.Reading.NONE, clock),
-                        readiness,
-                        clock);
+        member = new ServedMember(
+                self,
+                consensus,
+                administration,
+                MemberCounters.startingAt(ReadCounts.Reading.NONE, clock),
+                readiness,
+                clock);
         consensus.propose(new Command.RaiseFormat(DataFormat.TWO, clock.instant()));
-        consensus.propose(
-                new Command.Publish(
-                        self.id(),
-                        "one",
-                        List.of(new MemberUrl("http://127.0.0.1:2379")),
-                        new DataId(1),
-                        1 << 30,
-                        clock.instant()));
+        consensus.propose(new Command.Publish(
+                self.id(),
+                "one",
+                List.of(new MemberUrl("http://127.0.0.1:2379")),
+                new DataId(1),
+                1 << 30,
+                clock.instant()));
         readiness.ready();
         context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), clock));
         methods.addAll(new KvService(context, new V3Limits(128, 1000, 2)).methods());
-        methods.addAll(
-                new ClusterService(
-                                context,
-                                change ->
-                                        consensus
-                                                .propose(change)
-                                                .thenApply(committed -> committed.outcome()))
-                        .methods());
+        methods.addAll(new ClusterService(
+                        context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()))
+                .methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(HealthService.methods());
     }
@@ -90,15 +81,16 @@ final class ServedMethods {
     }
 
     private AnswerStream.Next<?> first(String path, Message request) {
-        Rpc<?, ?> method =
-                methods.stream().filter(one -> one.path().equals(path)).findFirst().orElseThrow();
+        Rpc<?, ?> method = methods.stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst()
+                .orElseThrow();
         return first(method, request, Optional.empty());
     }
 
     /** The first response to a request from a client whose certificate names {@code user}. */
     @SuppressWarnings("unchecked") // The test names a method that takes such requests.
-    static <Q extends Message> AnswerStream.Next<?> first(
-            Rpc<Q, ?> method, Message request, Optional<String> user) {
+    static <Q extends Message> AnswerStream.Next<?> first(Rpc<Q, ?> method, Message request, Optional<String> user) {
         Woken call = new Woken(user);
         BidiStream<Q, ?> conversation = method.opener().open(call);
         conversation.receive((Q) request);

@@ -36,25 +36,21 @@ final class V3Server implements AutoCloseable {
         lessor = new Lessor(served.consensus, served.member.clock(), nanoTime);
         lessor.tick();
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        server =
-                new ApiServer(
-                        new ApiSettings(
-                                List.of(new ApiSettings.Listener(address, Optional.empty())),
-                                List.of(),
-                                ApiSettings.Access.DEFAULT),
-                        ApiLimits.DEFAULT,
-                        served.member.stats().metrics(),
+        server = new ApiServer(
+                new ApiSettings(
+                        List.of(new ApiSettings.Listener(address, Optional.empty())),
                         List.of(),
-                        V3Api.methods(
-                                served.member,
-                                change ->
-                                        served.consensus
-                                                .propose(change)
-                                                .thenApply(committed -> committed.outcome()),
-                                served.feed,
-                                lessor,
-                                V3Limits.DEFAULT,
-                                watching));
+                        ApiSettings.Access.DEFAULT),
+                ApiLimits.DEFAULT,
+                served.member.stats().metrics(),
+                List.of(),
+                V3Api.methods(
+                        served.member,
+                        change -> served.consensus.propose(change).thenApply(committed -> committed.outcome()),
+                        served.feed,
+                        lessor,
+                        V3Limits.DEFAULT,
+                        watching));
         server.start();
         client = new GrpcClient(server.ports().getFirst());
     }
@@ -81,21 +77,14 @@ final class V3Server implements AutoCloseable {
 
     /** Begins a call with metadata. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
-            String method,
-            MethodType type,
-            Q request,
-            R emptyAnswer,
-            Map<String, String> metadata) {
-        var call =
-                new ListeningClient<Q, R>(
-                        client, GrpcClient.method(method, type, request, emptyAnswer), metadata);
+            String method, MethodType type, Q request, R emptyAnswer, Map<String, String> metadata) {
+        var call = new ListeningClient<Q, R>(client, GrpcClient.method(method, type, request, emptyAnswer), metadata);
         call.send(request);
         return call;
     }
 
     /** Begins a call with a single request. */
-    <Q extends Message, R extends Message> ListeningClient<Q, R> ask(
-            String method, Q request, R emptyAnswer) {
+    <Q extends Message, R extends Message> ListeningClient<Q, R> ask(String method, Q request, R emptyAnswer) {
         var call = call(method, MethodType.UNARY, request, emptyAnswer);
         call.sentAll();
         return call;
@@ -108,9 +97,7 @@ final class V3Server implements AutoCloseable {
 
     /** Changes users and roles. */
     void apply(V3AuthChange command) {
-        var _ =
-                served.consensus.propose(
-                        new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
+        var _ = served.consensus.propose(new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
     }
 
     V3Store store() {
@@ -135,8 +122,7 @@ final class V3Server implements AutoCloseable {
 
     /** Serves on the port that is the only argument until the process ends, for the recorded cases. */
     public static void main(String[] args) throws IOException {
-        V3Server member =
-                new V3Server(Integer.parseInt(args[0]), System::nanoTime, WatchSettings.DEFAULT);
+        V3Server member = new V3Server(Integer.parseInt(args[0]), System::nanoTime, WatchSettings.DEFAULT);
         long tick = Duration.ofMillis(500).toMillis();
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleAtFixedRate(member::tick, tick, tick, TimeUnit.MILLISECONDS);

@@ -46,8 +46,7 @@ class V3WatchWireTest {
             streams.add(watch(Map.of(), WatchTalk.range("k", "l")));
         }
         CompletableFuture<Void> written =
-                CompletableFuture.runAsync(
-                        () -> IntStream.range(0, writes).forEach(i -> put("k" + i % 7, value)));
+                CompletableFuture.runAsync(() -> IntStream.range(0, writes).forEach(i -> put("k" + i % 7, value)));
         for (var stream : streams) {
             List<Long> revisions = new ArrayList<>();
             while (revisions.size() < writes) {

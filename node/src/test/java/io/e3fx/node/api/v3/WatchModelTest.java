@@ -73,15 +73,9 @@ class WatchModelTest {
 
     private void write(RandomRequests requests, int count) {
         long before = store.keyspace().revision();
-        store.apply(
-                Stream.generate(() -> requests.next(before))
-                        .limit(count)
-                        .toArray(V3Request[]::new));
+        store.apply(Stream.generate(() -> requests.next(before)).limit(count).toArray(V3Request[]::new));
         for (KeyValue change : store.keyspace().changes(before + 1)) {
-            KeyValue previous =
-                    change.isDeletion()
-                            ? live.remove(change.key())
-                            : live.put(change.key(), change);
+            KeyValue previous = change.isDeletion() ? live.remove(change.key()) : live.put(change.key(), change);
             var event = new io.e3fx.node.v3.V3Event(change, Optional.ofNullable(previous));
             history.add(new Change(history.size(), change, KvMessages.event(event, true)));
         }
@@ -99,22 +93,17 @@ class WatchModelTest {
         private final Map<Long, Listener> listeners = new HashMap<>();
 
         void watch(KeyRange keys, long start) {
-            WatchResponse created =
-                    talk.create(
-                            WatchCreateRequest.newBuilder()
-                                    .setKey(KvMessages.message(keys.key()))
-                                    .setRangeEnd(KvMessages.message(keys.rangeEnd()))
-                                    .setStartRevision(start)
-                                    .setPrevKv(true));
+            WatchResponse created = talk.create(WatchCreateRequest.newBuilder()
+                    .setKey(KvMessages.message(keys.key()))
+                    .setRangeEnd(KvMessages.message(keys.rangeEnd()))
+                    .setStartRevision(start)
+                    .setPrevKv(true));
             long revision = created.getHeader().getRevision();
             assertThat(created.getCanceled()).isEqualTo(keys.isEmpty());
             if (!created.getCanceled()) {
                 listeners.put(
                         created.getWatchId(),
-                        new Listener(
-                                keys,
-                                start == 0 ? revision + 1 : start,
-                                start > 0 && start <= revision));
+                        new Listener(keys, start == 0 ? revision + 1 : start, start > 0 && start <= revision));
             }
         }
 
@@ -163,8 +152,8 @@ class WatchModelTest {
         /** The changes that it has not heard of. */
         List<Change> left() {
             return history.subList(told, history.size()).stream()
-                    .filter(change ->
-                            change.kv().modRevision() >= start && keys.contains(change.kv().key()))
+                    .filter(change -> change.kv().modRevision() >= start
+                            && keys.contains(change.kv().key()))
                     .toList();
         }
 
@@ -174,7 +163,8 @@ class WatchModelTest {
             for (int i = 0; i < answer.getEventsCount(); i++) {
                 Event event = answer.getEvents(i);
                 Event expected = left.get(i).event();
-                assertThat(event).isIn(expected, expected.toBuilder().clearPrevKv().build());
+                assertThat(event)
+                        .isIn(expected, expected.toBuilder().clearPrevKv().build());
             }
             heard += answer.getEventsCount();
             told = left.get(answer.getEventsCount() - 1).position() + 1;

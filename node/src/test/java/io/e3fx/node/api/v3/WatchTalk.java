@@ -75,7 +75,7 @@ final class WatchTalk implements Call {
     Optional<WatchResponse> next() {
         return switch (stream.next()) {
             case Next.Answer<Message>(var answer) ->
-                    Optional.of(WatchResponse.newBuilder().mergeFrom(answer).build());
+                Optional.of(WatchResponse.newBuilder().mergeFrom(answer).build());
             case Next.Nothing<Message>() -> Optional.empty();
             case Next.End<Message>(var status) -> throw new AssertionError(status);
         };
@@ -130,20 +130,18 @@ final class WatchTalk implements Call {
         if (!answer.getCancelReason().isEmpty()) {
             text.append(": ").append(answer.getCancelReason());
         }
-        answer.getEventsList()
-                .forEach(event -> {
-                    String key = event.getKv().getKey().toStringUtf8();
-                    text.append(
-                            switch (event.getType()) {
-                                case PUT ->
-                                        " " + key + "=" + event.getKv().getValue().toStringUtf8();
-                                case DELETE -> " -" + key;
-                                case UNRECOGNIZED -> " ?";
-                            });
-                    if (event.hasPrevKv()) {
-                        text.append("<").append(event.getPrevKv().getValue().toStringUtf8());
-                    }
-                });
+        answer.getEventsList().forEach(event -> {
+            String key = event.getKv().getKey().toStringUtf8();
+            text.append(
+                    switch (event.getType()) {
+                        case PUT -> " " + key + "=" + event.getKv().getValue().toStringUtf8();
+                        case DELETE -> " -" + key;
+                        case UNRECOGNIZED -> " ?";
+                    });
+            if (event.hasPrevKv()) {
+                text.append("<").append(event.getPrevKv().getValue().toStringUtf8());
+            }
+        });
         return text.append(answer.getFragment() ? " …" : "").toString();
     }
 }

@@ -17,12 +17,9 @@ final class WatchedStore {
 
     /** Carries these out as one entry of the log. */
     void apply(V3Request<?>... requests) {
-        var _ =
-                consensus.applyTogether(
-                        Arrays.stream(requests)
-                                .<Command<?>>map(
-                                        request -> new Command.OfV3<>(request, Instant.EPOCH))
-                                .toList());
+        var _ = consensus.applyTogether(Arrays.stream(requests)
+                .<Command<?>>map(request -> new Command.OfV3<>(request, Instant.EPOCH))
+                .toList());
     }
 
     void put(String key, String value) {

@@ -53,11 +53,8 @@ class WatcherStreamTest {
     void whatOneRevisionChangesComesTogetherInTheOrderOfTheTransaction() {
         assertCreated(range("a", "c"), "0@1 created");
 
-        store.apply(
-                new V3Request.Txn(
-                        List.of(),
-                        List.of(putting("b", "1"), putting("c", "2"), putting("a", "3")),
-                        List.of()));
+        store.apply(new V3Request.Txn(
+                List.of(), List.of(putting("b", "1"), putting("c", "2"), putting("a", "3")), List.of()));
         assertSays("0@2 b=1 a=3");
     }
 
@@ -84,14 +81,9 @@ class WatcherStreamTest {
     @Test
     void oneThatIsFarBehindCatchesUpInLargerSteps() {
         assertCreated(key("a"), "0@1 created");
-        store.apply(
-                IntStream.range(0, 1500)
-                        .mapToObj(i -> putting("a", "" + i))
-                        .toArray(V3Request[]::new));
+        store.apply(IntStream.range(0, 1500).mapToObj(i -> putting("a", "" + i)).toArray(V3Request[]::new));
 
-        assertThat(talk.rest())
-                .extracting(WatchResponse::getEventsCount)
-                .containsExactly(1000, 500);
+        assertThat(talk.rest()).extracting(WatchResponse::getEventsCount).containsExactly(1000, 500);
     }
 
     @Test
@@ -123,12 +115,10 @@ class WatcherStreamTest {
         assertCreated(range("b", "b"), "-1@1 created canceled: mvcc: watcher range is empty");
         assertCreated(range("b", "a"), "-1@1 created canceled: mvcc: watcher range is empty");
         assertCreated(
-                key("a").setStartRevision(-1),
-                "-1@1 created canceled: mvcc: required revision has been compacted");
+                key("a").setStartRevision(-1), "-1@1 created canceled: mvcc: required revision has been compacted");
         assertCreated(key("a").setWatchId(7), "7@1 created");
         assertCreated(
-                key("a").setWatchId(7),
-                "-1@1 created canceled: mvcc: duplicate watch ID provided on the WatchStream");
+                key("a").setWatchId(7), "-1@1 created canceled: mvcc: duplicate watch ID provided on the WatchStream");
 
         store.put("a", "1");
         assertSays("7@2 a=1");
@@ -137,19 +127,15 @@ class WatcherStreamTest {
     @Test
     void whoMayNotReadAllOfTheKeysIsRefused() {
         KeyRange a = KeyRange.of(ByteString.of("a"));
-        for (V3AuthChange command :
-                List.of(
-                        new V3AuthChange.AddUser("root", Optional.empty()),
-                        new V3AuthChange.GrantRole("root", "root"),
-                        new V3AuthChange.AddUser("alice", Optional.empty()),
-                        new V3AuthChange.AddRole("reader"),
-                        new V3AuthChange.GrantPermission(
-                                "reader", new V3Permission(V3Permission.Type.READ, a)),
-                        new V3AuthChange.GrantRole("alice", "reader"),
-                        new V3AuthChange.Enable())) {
-            var _ =
-                    store.consensus.propose(
-                            new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
+        for (V3AuthChange command : List.of(
+                new V3AuthChange.AddUser("root", Optional.empty()),
+                new V3AuthChange.GrantRole("root", "root"),
+                new V3AuthChange.AddUser("alice", Optional.empty()),
+                new V3AuthChange.AddRole("reader"),
+                new V3AuthChange.GrantPermission("reader", new V3Permission(V3Permission.Type.READ, a)),
+                new V3AuthChange.GrantRole("alice", "reader"),
+                new V3AuthChange.Enable())) {
+            var _ = store.consensus.propose(new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
         }
         assertCreated(
                 key("a"),
@@ -168,8 +154,7 @@ class WatcherStreamTest {
         }
         WatchTalk other = new WatchTalk(store);
         assertThat(other.create(key("a")).getCanceled()).isFalse();
-        assertThat(other.create(key("a")).getCancelReason())
-                .isEqualTo("etcdserver: too many requests");
+        assertThat(other.create(key("a")).getCancelReason()).isEqualTo("etcdserver: too many requests");
 
         talk.stream.close();
         assertThat(other.create(key("a")).getCanceled()).isFalse();
@@ -244,8 +229,7 @@ class WatcherStreamTest {
         assertThat(first.getFragment()).isTrue();
         assertThat(second.getFragment()).isFalse();
         assertThat(List.of(first, second))
-                .allMatch(
-                        part -> part.getEventsCount() == 2 && part.getHeader().getRevision() == 5);
+                .allMatch(part -> part.getEventsCount() == 2 && part.getHeader().getRevision() == 5);
         assertSays("0@6 e=1", "1@6 e=1");
     }
 
@@ -271,9 +255,7 @@ class WatcherStreamTest {
         assertThat(WatchTalk.inShort(talk.answered(progress()))).isEqualTo("0@2 a=1");
         store.apply(putting("a", "3"), putting("a", "4"));
 
-        assertThat(talk.rest())
-                .extracting(WatchTalk::inShort)
-                .containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
+        assertThat(talk.rest()).extracting(WatchTalk::inShort).containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
     }
 
     @Test
@@ -339,27 +321,17 @@ class WatcherStreamTest {
             next = inVain.stream.next();
         }
         assertThat(next)
-                .isEqualTo(
-                        new Next.End<>(
-                                new CallStatus(
-                                        StatusCode.UNAVAILABLE, "etcdserver: request timed out")));
+                .isEqualTo(new Next.End<>(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out")));
     }
 
     private WatchTalk talk(Readiness readiness) {
         ServedMember member = store.methods.member;
         StoreFeed feed = store.methods.feed;
-        ServedMember behind =
-                new ServedMember(
-                        member.self(),
-                        member.consensus(),
-                        member.administration(),
-                        member.stats(),
-                        readiness,
-                        member.clock());
+        ServedMember behind = new ServedMember(
+                member.self(), member.consensus(), member.administration(), member.stats(), readiness, member.clock());
         return new WatchTalk(
                 store,
-                new ServiceContext(
-                        behind, feed.store(), new Callers(feed.tokens(), member.clock())),
+                new ServiceContext(behind, feed.store(), new Callers(feed.tokens(), member.clock())),
                 Duration.ofDays(1));
     }
 

@@ -19,13 +19,13 @@ class LogFilesTest {
     private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
     /** Of length 1, with any byte and any checksum but the right one. */
-    private static final byte[] DAMAGED = {
-        'R', 'a', 'f', 't', 'L', 'o', 'g', '1', 1, 7, 1, 1, 1, 1
-    };
+    private static final byte[] DAMAGED = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1', 1, 7, 1, 1, 1, 1};
 
     private static final Path SNAPSHOTS = Path.of("snapshots");
 
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
+
     private Path wal;
     private Path current;
 
@@ -52,9 +52,7 @@ class LogFilesTest {
         Path first = log("log_0-89");
         log("log_0-89.corrupt");
         log("notes");
-        assertThat(LogFiles.in(wal).all())
-                .extracting(LogFiles.LogFile::path)
-                .containsExactly(first, second, open);
+        assertThat(LogFiles.in(wal).all()).extracting(LogFiles.LogFile::path).containsExactly(first, second, open);
         assertThat(LogFiles.in(wal).open()).map(LogFiles.LogFile::path).contains(open);
     }
 
@@ -94,9 +92,7 @@ class LogFilesTest {
         assertThatThrownBy(() -> follow(RaftLog.INVALID_LOG_INDEX))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(
-                        "there is no snapshot in snapshots, and the log in "
-                                + wal
-                                + " begins with entry 1.");
+                        "there is no snapshot in snapshots, and the log in " + wal + " begins with entry 1.");
     }
 
     @Test

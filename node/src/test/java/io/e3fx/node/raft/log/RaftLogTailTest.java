@@ -31,7 +31,8 @@ class RaftLogTailTest {
     private static final int CHECKSUM_BYTES = 4;
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 9})
@@ -134,8 +135,7 @@ class RaftLogTailTest {
             cluster.set(id, "/after", "1");
 
             assertThat(stored(cluster, id).get(KeyPath.of("/k9"))).isInstanceOf(Lookup.Found.class);
-            assertThat(stored(cluster, id).get(KeyPath.of("/long")))
-                    .isInstanceOf(Lookup.Missing.class);
+            assertThat(stored(cluster, id).get(KeyPath.of("/long"))).isInstanceOf(Lookup.Missing.class);
         }
     }
 

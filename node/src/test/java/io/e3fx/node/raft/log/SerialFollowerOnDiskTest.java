@@ -76,10 +76,7 @@ class SerialFollowerOnDiskTest {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             List<LogEntryProto> entries =
-                    List.of(
-                            leader.configuration(1, 0),
-                            logEntries(1).getFirst(),
-                            leader.configuration(1, 2));
+                    List.of(leader.configuration(1, 0), logEntries(1).getFirst(), leader.configuration(1, 2));
             leader.send(1, RaftLog.INVALID_LOG_INDEX, entries).get(30, SECONDS);
 
             leader.send(1, RaftLog.INVALID_LOG_INDEX, entries.subList(0, 2)).get(30, SECONDS);
@@ -89,8 +86,7 @@ class SerialFollowerOnDiskTest {
     }
 
     @Test
-    void aConfigurationStaysThatComesWithEntriesThatTakeThePlaceOfOthers(@TempDir Path folder)
-            throws Exception {
+    void aConfigurationStaysThatComesWithEntriesThatTakeThePlaceOfOthers(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(
@@ -125,12 +121,11 @@ class SerialFollowerOnDiskTest {
                     .get(30, SECONDS);
 
             for (boolean isLast : List.of(true, false)) {
-                InstallSnapshotRequestProto late =
-                        chunk(isLast).toBuilder()
-                                .setServerRequest(leader.header())
-                                .setLeaderTerm(1)
-                                .setLastRaftConfigurationLogEntryProto(leader.configuration(1, 5))
-                                .build();
+                InstallSnapshotRequestProto late = chunk(isLast).toBuilder()
+                        .setServerRequest(leader.header())
+                        .setLeaderTerm(1)
+                        .setLastRaftConfigurationLogEntryProto(leader.configuration(1, 5))
+                        .build();
                 leader.follower().installSnapshot(late);
                 assertThat(leader.configurationIndex()).isZero();
             }
@@ -149,16 +144,14 @@ class SerialFollowerOnDiskTest {
                             List.of(leader.configuration(TERM, 4), logEntries(5).getFirst()))
                     .get(30, SECONDS);
 
-            InstallSnapshotRequestProto whole =
-                    InstallSnapshotRequestProto.newBuilder()
-                            .setServerRequest(leader.header())
-                            .setLeaderTerm(TERM)
-                            .setLastRaftConfigurationLogEntryProto(leader.configuration(TERM, 2))
-                            .setSnapshotChunk(
-                                    SnapshotChunkProto.newBuilder()
-                                            .setTermIndex(TermIndex.valueOf(TERM, 3).toProto())
-                                            .setDone(true))
-                            .build();
+            InstallSnapshotRequestProto whole = InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(leader.header())
+                    .setLeaderTerm(TERM)
+                    .setLastRaftConfigurationLogEntryProto(leader.configuration(TERM, 2))
+                    .setSnapshotChunk(SnapshotChunkProto.newBuilder()
+                            .setTermIndex(TermIndex.valueOf(TERM, 3).toProto())
+                            .setDone(true))
+                    .build();
             assertThat(leader.follower().installSnapshot(whole).getResult())
                     .isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
 
@@ -179,8 +172,7 @@ class SerialFollowerOnDiskTest {
     }
 
     /** Sends to a follower in the name of a leader; hears up to where its log was on the disk when it answered. */
-    private record Leader(
-            MemberId self, MemberId member, RaftServer follower, RaftServer.Division division) {
+    private record Leader(MemberId self, MemberId member, RaftServer follower, RaftServer.Division division) {
         CompletableFuture<Long> send(long... indexes) throws IOException {
             return sendCommitted(RaftLog.INVALID_LOG_INDEX, indexes);
         }
@@ -190,38 +182,35 @@ class SerialFollowerOnDiskTest {
             return send(TERM, committed, logEntries(indexes));
         }
 
-        CompletableFuture<Long> send(long term, long committed, List<LogEntryProto> entries)
-                throws IOException {
-            AppendEntriesRequestProto.Builder request =
-                    AppendEntriesRequestProto.newBuilder()
-                            .addAllEntries(entries)
-                            .setLeaderTerm(term)
-                            .setLeaderCommit(committed)
-                            .setServerRequest(header());
+        CompletableFuture<Long> send(long term, long committed, List<LogEntryProto> entries) throws IOException {
+            AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                    .addAllEntries(entries)
+                    .setLeaderTerm(term)
+                    .setLeaderCommit(committed)
+                    .setServerRequest(header());
             if (!entries.isEmpty() && entries.getFirst().getIndex() > 0) {
-                request.setPreviousLog(
-                        TermIndexProto.newBuilder()
-                                .setTerm(TERM)
-                                .setIndex(entries.getFirst().getIndex() - 1));
+                request.setPreviousLog(TermIndexProto.newBuilder()
+                        .setTerm(TERM)
+                        .setIndex(entries.getFirst().getIndex() - 1));
             }
-            long last =
-                    entries.isEmpty() ? RaftLog.INVALID_LOG_INDEX : entries.getLast().getIndex();
+            long last = entries.isEmpty()
+                    ? RaftLog.INVALID_LOG_INDEX
+                    : entries.getLast().getIndex();
             RaftLog log = division.getRaftLog();
-            return follower.appendEntriesAsync(request.build())
-                    .thenApply(reply -> {
-                        assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
-                        assertThat(reply.getMatchIndex()).isEqualTo(last);
-                        assertThat(reply.getIsHearbeat()).isEqualTo(entries.isEmpty());
-                        return log.getFlushIndex();
-                    });
+            return follower.appendEntriesAsync(request.build()).thenApply(reply -> {
+                assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
+                assertThat(reply.getMatchIndex()).isEqualTo(last);
+                assertThat(reply.getIsHearbeat()).isEqualTo(entries.isEmpty());
+                return log.getFlushIndex();
+            });
         }
 
         RaftRpcRequestProto header() {
             return RaftRpcRequestProto.newBuilder()
                     .setRequestorId(RatisPeers.peerId(self).toByteString())
                     .setReplyId(RatisPeers.peerId(member).toByteString())
-                    .setRaftGroupId(
-                            ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId()))
+                    .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                            division.getGroup().getGroupId()))
                     .build();
         }
 

@@ -122,12 +122,10 @@ class SerialFollowerTest {
 
         termsFolder = Path.of("does not exist");
         assertThat(follower.requestVote(question)).isSameAs(vote);
-        vote =
-                RequestVoteReplyProto.newBuilder()
-                        .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
-                        .build();
-        assertThatThrownBy(() -> follower.requestVote(question))
-                .isInstanceOf(NoSuchFileException.class);
+        vote = RequestVoteReplyProto.newBuilder()
+                .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
+                .build();
+        assertThatThrownBy(() -> follower.requestVote(question)).isInstanceOf(NoSuchFileException.class);
         assertThat(follower.requestVote(before)).isSameAs(vote);
 
         termsFolder = Path.of(".");
@@ -140,13 +138,11 @@ class SerialFollowerTest {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
         SerialFollower candidate = new SerialFollower(ratis());
-        CompletableFuture<AppendEntriesReplyProto> append =
-                candidate.appendEntriesAsync(entries(7));
+        CompletableFuture<AppendEntriesReplyProto> append = candidate.appendEntriesAsync(entries(7));
         RequestVoteRequestProto question = question();
 
         CompletableFuture<Void> prepared =
-                CompletableFuture.runAsync(
-                        () -> prepare(candidate, question), Thread.ofVirtual()::start);
+                CompletableFuture.runAsync(() -> prepare(candidate, question), Thread.ofVirtual()::start);
         assertThat(prepared).isNotDone();
 
         flushed.set(7);
@@ -154,8 +150,7 @@ class SerialFollowerTest {
         assertThat(append).isCompleted();
 
         termsFolder = Path.of("does not exist");
-        assertThatThrownBy(() -> candidate.prepareElection(question))
-                .isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> candidate.prepareElection(question)).isInstanceOf(NoSuchFileException.class);
         candidate.prepareElection(question.toBuilder().setPreVote(true).build());
     }
 
@@ -167,8 +162,7 @@ class SerialFollowerTest {
         candidate.appendEntriesAsync(entries(7));
         RequestVoteRequestProto before = question().toBuilder().setPreVote(true).build();
         CompletableFuture<Void> prepared =
-                CompletableFuture.runAsync(
-                        () -> prepare(candidate, before), Thread.ofVirtual()::start);
+                CompletableFuture.runAsync(() -> prepare(candidate, before), Thread.ofVirtual()::start);
         assertThat(prepared).isNotDone();
 
         isCandidate = false;
@@ -185,12 +179,13 @@ class SerialFollowerTest {
         SerialFollower candidate = new SerialFollower(ratis(), Duration.ofMillis(20));
         candidate.appendEntriesAsync(entries(7));
 
-        assertThatThrownBy(() -> candidate.prepareElection(question()))
-                .hasMessage("the log is not on the disk");
+        assertThatThrownBy(() -> candidate.prepareElection(question())).hasMessage("the log is not on the disk");
     }
 
     private static RequestVoteRequestProto question() {
-        return RequestVoteRequestProto.newBuilder().setServerRequest(someHeader()).build();
+        return RequestVoteRequestProto.newBuilder()
+                .setServerRequest(someHeader())
+                .build();
     }
 
     private static void prepare(SerialFollower candidate, RequestVoteRequestProto question) {
@@ -206,8 +201,7 @@ class SerialFollowerTest {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
 
-        CompletableFuture<AppendEntriesReplyProto> answer =
-                new SerialFollower(ratis()).appendEntriesAsync(entries(7));
+        CompletableFuture<AppendEntriesReplyProto> answer = new SerialFollower(ratis()).appendEntriesAsync(entries(7));
         assertThat(answer).isNotDone();
 
         flushed.set(7);
@@ -233,8 +227,7 @@ class SerialFollowerTest {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(refusal));
 
-        assertThat(new SerialFollower(ratis()).appendEntriesAsync(entries(7)))
-                .isCompletedWithValue(refusal);
+        assertThat(new SerialFollower(ratis()).appendEntriesAsync(entries(7))).isCompletedWithValue(refusal);
     }
 
     @Test
@@ -261,8 +254,7 @@ class SerialFollowerTest {
         underWay();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
-        CompletableFuture<AppendEntriesReplyProto> dropped =
-                follower.appendEntriesAsync(entries(3));
+        CompletableFuture<AppendEntriesReplyProto> dropped = follower.appendEntriesAsync(entries(3));
 
         follower.installSnapshot(chunk(false));
         assertThat(dropped).isNotDone();
@@ -290,10 +282,9 @@ class SerialFollowerTest {
     static InstallSnapshotRequestProto chunk(boolean isLast) {
         return InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(someHeader())
-                .setSnapshotChunk(
-                        InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
-                                .setRequestIndex(1)
-                                .setDone(isLast))
+                .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                        .setRequestIndex(1)
+                        .setDone(isLast))
                 .build();
     }
 
@@ -345,67 +336,52 @@ class SerialFollowerTest {
 
     static List<LogEntryProto> logEntries(long... indexes) {
         return LongStream.of(indexes)
-                .mapToObj(index ->
-                        LogEntryProto.newBuilder()
-                                .setTerm(TERM)
-                                .setIndex(index)
-                                .setMetadataEntry(MetadataProto.getDefaultInstance())
-                                .build())
+                .mapToObj(index -> LogEntryProto.newBuilder()
+                        .setTerm(TERM)
+                        .setIndex(index)
+                        .setMetadataEntry(MetadataProto.getDefaultInstance())
+                        .build())
                 .toList();
     }
 
     private RaftServer ratis() {
-        return stand(
-                RaftServer.class,
-                method ->
-                        switch (method) {
-                            case "appendEntriesAsync" -> {
-                                taken.add("append begins");
-                                if (isHeld) {
-                                    release.await();
-                                }
-                                taken.add("append ends");
-                                yield appends.remove();
-                            }
-                            case "requestVote" -> {
-                                taken.add("vote");
-                                yield vote;
-                            }
-                            case "installSnapshot" ->
-                                    InstallSnapshotReplyProto.newBuilder()
-                                            .setResult(installed)
-                                            .build();
-                            case "getDivision" ->
-                                    stand(RaftServer.Division.class, this::ofDivision);
-                            default -> throw new IOException(method + " refused");
-                        });
+        return stand(RaftServer.class, method -> switch (method) {
+            case "appendEntriesAsync" -> {
+                taken.add("append begins");
+                if (isHeld) {
+                    release.await();
+                }
+                taken.add("append ends");
+                yield appends.remove();
+            }
+            case "requestVote" -> {
+                taken.add("vote");
+                yield vote;
+            }
+            case "installSnapshot" ->
+                InstallSnapshotReplyProto.newBuilder().setResult(installed).build();
+            case "getDivision" -> stand(RaftServer.Division.class, this::ofDivision);
+            default -> throw new IOException(method + " refused");
+        });
     }
 
     private Object ofDivision(String method) {
         return switch (method) {
             case "getRaftConf" -> stand(RaftConfiguration.class, _ -> RaftLog.INVALID_LOG_INDEX);
             case "getInfo" ->
-                    stand(
-                            DivisionInfo.class,
-                            asked ->
-                                    asked.equals("isCandidate")
-                                            ? (Object) isCandidate
-                                            : (Object) (long) TERM);
+                stand(
+                        DivisionInfo.class,
+                        asked -> asked.equals("isCandidate") ? (Object) isCandidate : (Object) (long) TERM);
             case "getRaftStorage" ->
-                    stand(
-                            RaftStorage.class,
-                            _ -> stand(RaftStorageDirectory.class, _ -> termsFolder.toFile()));
+                stand(RaftStorage.class, _ -> stand(RaftStorageDirectory.class, _ -> termsFolder.toFile()));
             default -> stand(RaftLog.class, _ -> flushed.get());
         };
     }
 
     /** A stand-in for a part of Ratis, by the names of the called methods. */
     private static <T> T stand(Class<T> type, Answers answers) {
-        return type.cast(
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (_, method, _) -> answers.answer(method.getName())));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, _) -> answers.answer(method.getName())));
     }
 
     @FunctionalInterface

@@ -26,12 +26,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotFilesTest {
     private static final State STATE =
-            State.founding(
-                    Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private static final Heap HEAP = new Heap(1 << 30);
 
-    @TempDir Path temporary;
+    @TempDir
+    Path temporary;
+
     private Path folder;
 
     @BeforeEach
@@ -54,8 +55,7 @@ class SnapshotFilesTest {
         assertThat(new SnapshotFiles(folder, 2).readNewest(HEAP)).contains(at(3, 17));
         SingleFileSnapshotInfo latest = files.getLatestSnapshot();
         assertThat(latest.getTermIndex()).isEqualTo(TermIndex.valueOf(3, 17));
-        assertThat(latest.getFile().getPath())
-                .isEqualTo(folder.resolve("0000000000000003-0000000000000011.snap"));
+        assertThat(latest.getFile().getPath()).isEqualTo(folder.resolve("0000000000000003-0000000000000011.snap"));
     }
 
     @Test
@@ -76,8 +76,7 @@ class SnapshotFilesTest {
         }
         assertThat(folder.toFile().list())
                 .containsExactlyInAnyOrder(
-                        "0000000000000001-00000000000000ff.snap",
-                        "0000000000000001-0000000000000100.snap");
+                        "0000000000000001-00000000000000ff.snap", "0000000000000001-0000000000000100.snap");
     }
 
     @Test
@@ -85,10 +84,8 @@ class SnapshotFilesTest {
         SnapshotFiles files = new SnapshotFiles(folder, 1);
         files.write(at(1, 1));
         files.write(at(1, 2));
-        assertThat(folder.toFile().list())
-                .containsExactly("0000000000000001-0000000000000002.snap");
-        assertThatThrownBy(() -> new SnapshotFiles(folder, 0))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(folder.toFile().list()).containsExactly("0000000000000001-0000000000000002.snap");
+        assertThatThrownBy(() -> new SnapshotFiles(folder, 0)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -223,8 +220,7 @@ class SnapshotFilesTest {
         transfer(files, "snapshot-1", at(2, 9));
         Files.move(folder, aside("20260101-000000_000"));
         assertThat(new SnapshotFiles(folder, 2).readNewest(HEAP)).contains(at(1, 3));
-        assertThat(folder.getParent().toFile().list())
-                .containsExactlyInAnyOrder("snap", "snap.tmp");
+        assertThat(folder.getParent().toFile().list()).containsExactlyInAnyOrder("snap", "snap.tmp");
     }
 
     @Test

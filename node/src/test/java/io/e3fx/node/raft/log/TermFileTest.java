@@ -20,7 +20,8 @@ class TermFileTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final MemberId OTHER = new MemberId(0x1234);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aMemberForgetsNoTermThatItsLogIsFrom() throws Exception {
@@ -40,7 +41,8 @@ class TermFileTest {
             MemberId id = threeTerms(cluster);
             Path log = file().resolveSibling(".");
             try (Stream<Path> files = Files.list(log)) {
-                for (Path file : files.filter(path -> path.toString().contains("log_")).toList()) {
+                for (Path file :
+                        files.filter(path -> path.toString().contains("log_")).toList()) {
                     Files.delete(file);
                 }
             }
@@ -57,8 +59,7 @@ class TermFileTest {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());
-            for (List<String> older :
-                    List.of(List.of("term=1", "votedFor=" + OTHER), List.<String>of())) {
+            for (List<String> older : List.of(List.of("term=1", "votedFor=" + OTHER), List.<String>of())) {
                 if (older.isEmpty()) {
                     Files.delete(file());
                 } else {
@@ -75,8 +76,7 @@ class TermFileTest {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());
-            for (String content :
-                    List.of("term=3", "term=4", "term=x", "votedFor=" + OTHER, "\\u12")) {
+            for (String content : List.of("term=3", "term=4", "term=x", "votedFor=" + OTHER, "\\u12")) {
                 Files.writeString(file(), content);
                 assertThat(file.catchUp(3, id)).isFalse();
                 assertThat(file()).hasContent(content);

@@ -78,8 +78,7 @@ class ElectionGateTest {
                     public CompletableFuture<Void> setElections(Position position) {
                         told.add(position);
                         return isRefusing
-                                ? CompletableFuture.failedFuture(
-                                        new IllegalStateException("not running yet"))
+                                ? CompletableFuture.failedFuture(new IllegalStateException("not running yet"))
                                 : CompletableFuture.completedFuture(null);
                     }
                 },

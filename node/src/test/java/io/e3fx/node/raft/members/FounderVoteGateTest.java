@@ -48,7 +48,8 @@ class FounderVoteGateTest {
         assertThat(voteGate.isDone(THREE)).isFalse();
         assertThat(voteGate.isDone(Set.of(SELF, SECOND))).isFalse();
         accepting.add(SECOND);
-        assertThat(voteGate.isDone(Set.of(SELF, SECOND, THIRD, new MemberId(4)))).isFalse();
+        assertThat(voteGate.isDone(Set.of(SELF, SECOND, THIRD, new MemberId(4))))
+                .isFalse();
     }
 
     @Test

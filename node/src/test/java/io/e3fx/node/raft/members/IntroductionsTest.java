@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class IntroductionsTest {
     private static final Membership THREE =
-            new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3))))
-                    .membership();
+            new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3)))).membership();
     private static final MemberId SELF = THREE.members().get(0).id();
     private static final MemberId OTHER = THREE.members().get(1).id();
     private static final MemberId THIRD = THREE.members().get(2).id();
@@ -35,23 +34,20 @@ class IntroductionsTest {
     private final List<CompletableFuture<View>> answers = new ArrayList<>();
     private long nanos;
     private boolean canCall = true;
-    private final Introductions introductions =
-            new Introductions(
-                    new RaftSettings.Self(
-                            new Origin(SELF, 1), new DataId(9), RaftSettings.Entry.FOUNDED),
-                    THREE.clusterId(),
-                    (to, introduction) -> {
-                        if (!canCall) {
-                            throw new IllegalStateException("no");
-                        }
-                        assertThat(introduction.to()).isEqualTo(to);
-                        sent.add(introduction);
-                        answers.add(new CompletableFuture<>());
-                        return answers.getLast();
-                    },
-                    new MembershipLimits.Pace(
-                            Duration.ofNanos(100), Duration.ofNanos(10), Duration.ofNanos(1000)),
-                    () -> nanos);
+    private final Introductions introductions = new Introductions(
+            new RaftSettings.Self(new Origin(SELF, 1), new DataId(9), RaftSettings.Entry.FOUNDED),
+            THREE.clusterId(),
+            (to, introduction) -> {
+                if (!canCall) {
+                    throw new IllegalStateException("no");
+                }
+                assertThat(introduction.to()).isEqualTo(to);
+                sent.add(introduction);
+                answers.add(new CompletableFuture<>());
+                return answers.getLast();
+            },
+            new MembershipLimits.Pace(Duration.ofNanos(100), Duration.ofNanos(10), Duration.ofNanos(1000)),
+            () -> nanos);
 
     @Test
     void allOthersAreCalledAndNoneTwiceAtATime() {
@@ -243,11 +239,7 @@ class IntroductionsTest {
 
     private static View view(MemberId from, Verdict verdict, boolean leads) {
         return new View(
-                from,
-                new DataId(from.value()),
-                2,
-                verdict,
-                new Votes(leads, 1, 1, Set.of(), true, Optional.empty()));
+                from, new DataId(from.value()), 2, verdict, new Votes(leads, 1, 1, Set.of(), true, Optional.empty()));
     }
 
     private static List<MemberUrl> urls(int port) {

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KnownMembersTest {
-    private static final Founders FOUNDERS =
-            new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final Founders FOUNDERS = new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
     private static final MemberId A = FOUNDERS.membership().members().getFirst().id();
     private static final DataId FIRST = new DataId(1);
     private static final DataId SECOND = new DataId(2);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void whoWasMetIsOnTheDiskAtOnce() throws IOException {
@@ -48,10 +48,9 @@ class KnownMembersTest {
     void whatTheClusterHasOnRecordCountsMore() throws IOException {
         KnownMembers known = known();
         known.meet(A, FIRST);
-        State state =
-                State.founding(FOUNDERS.membership())
-                        .apply(new Command.AdmitMember(A, SECOND, RaftCluster.NOW))
-                        .next();
+        State state = State.founding(FOUNDERS.membership())
+                .apply(new Command.AdmitMember(A, SECOND, RaftCluster.NOW))
+                .next();
         known.learn(new Applied(state, 5, 1));
         assertThat(known.dataOf(A)).contains(SECOND);
         assertThat(known.isToBeMet(A)).isFalse();

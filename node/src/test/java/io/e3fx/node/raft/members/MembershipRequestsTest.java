@@ -32,8 +32,7 @@ import org.junit.jupiter.api.Test;
 /** The refusals are etcd 3.4's; the messages stand in its source. */
 class MembershipRequestsTest {
     private static final Instant NOW = Instant.EPOCH;
-    private static final String NOT_ENOUGH =
-            "etcdserver: re-configuration failed due to not enough started members";
+    private static final String NOT_ENOUGH = "etcdserver: re-configuration failed due to not enough started members";
     private static final String UNHEALTHY = "etcdserver: unhealthy cluster";
     private static final Duration HEALTH = Duration.ofSeconds(5);
     private static final MemberId NEW = new MemberId(99);
@@ -97,8 +96,7 @@ class MembershipRequestsTest {
     void movingIsNotChecked() {
         FakeConsensus consensus = healthy(3);
         connections.since.clear();
-        assertNoted(
-                strict(consensus).request(new Command.MoveMember(consensus.id(1), urls("n"), NOW)));
+        assertNoted(strict(consensus).request(new Command.MoveMember(consensus.id(1), urls("n"), NOW)));
     }
 
     @Test
@@ -143,15 +141,13 @@ class MembershipRequestsTest {
     void aRemovalIsDoneWhenALeaderHasTakenTheVote() {
         FakeConsensus consensus = healthy(3);
         MembershipRequests requests = strict(consensus);
-        CompletableFuture<Optional<Membership.Problem>> answer =
-                requests.request(remove(consensus.id(1)));
+        CompletableFuture<Optional<Membership.Problem>> answer = requests.request(remove(consensus.id(1)));
         long raftIndex = consensus.raftIndex;
         assertThat(connections.isHurried).isTrue();
         Set<MemberId> rest = Set.of(consensus.id(0), consensus.id(2));
-        connections.votes =
-                List.of(
-                        new Votes(false, 1, raftIndex, rest, true, Optional.empty()),
-                        new Votes(true, 1, raftIndex - 1, rest, true, Optional.empty()));
+        connections.votes = List.of(
+                new Votes(false, 1, raftIndex, rest, true, Optional.empty()),
+                new Votes(true, 1, raftIndex - 1, rest, true, Optional.empty()));
         requests.tick();
         assertWaiting(answer);
         connections.votes = List.of(new Votes(true, 2, raftIndex, rest, true, Optional.empty()));
@@ -163,8 +159,7 @@ class MembershipRequestsTest {
     void aRemovalWhoseVoteIsNotTakenInTimeIsUnknown() {
         FakeConsensus consensus = healthy(3);
         MembershipRequests requests = strict(consensus);
-        CompletableFuture<Optional<Membership.Problem>> answer =
-                requests.request(remove(consensus.id(1)));
+        CompletableFuture<Optional<Membership.Problem>> answer = requests.request(remove(consensus.id(1)));
         nanos += Duration.ofSeconds(7).toNanos();
         requests.tick();
         assertThat(answer.exceptionNow())
@@ -217,9 +212,10 @@ class MembershipRequestsTest {
         assertThat(answer).isNotDone();
     }
 
-    private static void assertRefused(
-            CompletableFuture<Optional<Membership.Problem>> answer, String why) {
-        assertThat(answer.exceptionNow()).isInstanceOf(NotCommittedException.class).hasMessage(why);
+    private static void assertRefused(CompletableFuture<Optional<Membership.Problem>> answer, String why) {
+        assertThat(answer.exceptionNow())
+                .isInstanceOf(NotCommittedException.class)
+                .hasMessage(why);
     }
 
     private static final class FakeConnections implements MembershipRequests.Connections {
@@ -263,8 +259,7 @@ class MembershipRequestsTest {
             }
             state = State.founding(new Founders("t", founders).membership());
             state.membership().members().forEach(member -> ids.add(member.id()));
-            ids.forEach(
-                    id -> apply(new Command.Publish(id, "m", urls("c"), new DataId(1), 1, NOW)));
+            ids.forEach(id -> apply(new Command.Publish(id, "m", urls("c"), new DataId(1), 1, NOW)));
         }
 
         MemberId id(int position) {
@@ -295,8 +290,7 @@ class MembershipRequestsTest {
 
         @Override
         public Leadership leadership() {
-            return new Leadership(
-                    Leadership.Role.LEADER, Optional.of(ids.getFirst()), Instant.EPOCH, 1);
+            return new Leadership(Leadership.Role.LEADER, Optional.of(ids.getFirst()), Instant.EPOCH, 1);
         }
     }
 }

@@ -16,12 +16,8 @@ class StartupQuorumTest {
 
     private final Set<MemberId> met = new HashSet<>();
     private long nanos = -7;
-    private final StartupQuorum startupQuorum =
-            new StartupQuorum(
-                    SELF,
-                    met::contains,
-                    new StartupQuorum.Patience(Duration.ofNanos(10), Duration.ofNanos(30)),
-                    () -> nanos);
+    private final StartupQuorum startupQuorum = new StartupQuorum(
+            SELF, met::contains, new StartupQuorum.Patience(Duration.ofNanos(10), Duration.ofNanos(30)), () -> nanos);
 
     @Test
     void theOnlyVoterWaitsForNobody() {

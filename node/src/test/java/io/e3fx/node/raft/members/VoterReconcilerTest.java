@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class VoterReconcilerTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final Founders FOUNDERS =
-            new Founders(
-                    "t", new TreeMap<>(Map.of("a", urls("a"), "b", urls("b"), "c", urls("c"))));
+            new Founders("t", new TreeMap<>(Map.of("a", urls("a"), "b", urls("b"), "c", urls("c"))));
     private static final MemberId A = MemberId.founding(urls("a"), "t");
     private static final MemberId B = MemberId.founding(urls("b"), "t");
     private static final MemberId C = MemberId.founding(urls("c"), "t");
@@ -38,14 +37,12 @@ class VoterReconcilerTest {
     private final FakeRatis ratis = new FakeRatis();
     private final FakeCluster cluster = new FakeCluster();
     private long nanos;
-    private final VoterReconciler reconciler =
-            new VoterReconciler(
-                    A,
-                    ratis,
-                    cluster,
-                    new MembershipLimits.Patience(
-                            Duration.ofNanos(10), Duration.ofNanos(100), Duration.ofNanos(PAUSE)),
-                    () -> nanos);
+    private final VoterReconciler reconciler = new VoterReconciler(
+            A,
+            ratis,
+            cluster,
+            new MembershipLimits.Patience(Duration.ofNanos(10), Duration.ofNanos(100), Duration.ofNanos(PAUSE)),
+            () -> nanos);
 
     @Test
     void nothingIsDoneWhileVotersAndMembersAreTheSame() {
@@ -135,8 +132,7 @@ class VoterReconcilerTest {
             ratis.commit();
         }
         assertThat(ratis.asked).hasSize(3);
-        assertThat(ratis.asked.subList(0, 2))
-                .containsExactlyInAnyOrder("remove " + B, "remove " + C);
+        assertThat(ratis.asked.subList(0, 2)).containsExactlyInAnyOrder("remove " + B, "remove " + C);
         assertThat(ratis.asked.getLast()).isEqualTo("add " + D);
         assertThat(ratis.current).containsExactlyInAnyOrder(A, D);
     }

@@ -34,8 +34,7 @@ class WriterShutdownTest {
         while (!thread.isShutdown()) {
             Thread.onSpinWait();
         }
-        assertThatThrownBy(() -> thread.execute(() -> {}))
-                .isInstanceOf(RejectedExecutionException.class);
+        assertThatThrownBy(() -> thread.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         released.countDown();
 
         assertThat(work.get(30, TimeUnit.SECONDS)).isNull();
@@ -50,8 +49,7 @@ class WriterShutdownTest {
 
         WriterShutdown.of(thread, Duration.ofMillis(20));
 
-        assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS))
-                .hasRootCauseInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS)).hasRootCauseInstanceOf(InterruptedException.class);
     }
 
     @Test
@@ -63,8 +61,7 @@ class WriterShutdownTest {
         WriterShutdown.of(thread, LONG);
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS))
-                .hasRootCauseInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> work.get(30, TimeUnit.SECONDS)).hasRootCauseInstanceOf(InterruptedException.class);
     }
 
     private void work() {

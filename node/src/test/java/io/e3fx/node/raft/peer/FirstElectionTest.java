@@ -22,8 +22,10 @@ import org.junit.jupiter.api.Test;
 class FirstElectionTest {
     private static final Founders FOUNDERS =
             new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3))));
-    private static final List<MemberId> SORTED =
-            FOUNDERS.membership().members().stream().map(ClusterMember::id).sorted().toList();
+    private static final List<MemberId> SORTED = FOUNDERS.membership().members().stream()
+            .map(ClusterMember::id)
+            .sorted()
+            .toList();
 
     @Test
     void oneOfTheFoundersStandsFirst() {

@@ -46,7 +46,9 @@ class PeerCallHandlerTest {
     /** Far below any request timeout. */
     private static final Duration QUICK = Duration.ofSeconds(5);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private RaftCluster cluster;
     private MemberId id;
 
@@ -106,19 +108,16 @@ class PeerCallHandlerTest {
         DataId data = new DataId(5);
         MemberId stranger = new MemberId(42);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            PeerMessages.View view =
-                    links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, id))
-                            .get(10, TimeUnit.SECONDS);
+            PeerMessages.View view = links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, id))
+                    .get(10, TimeUnit.SECONDS);
             assertThat(view.member()).isEqualTo(id);
             assertThat(view.verdict()).isEqualTo(PeerMessages.Verdict.UNKNOWN);
             assertThat(view.votes().voters()).containsExactly(id);
             assertRefused(
-                    links.introduce(
-                            id, new Introduction(cluster.clusterId(), stranger, data, stranger)),
+                    links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, stranger)),
                     "this is member " + id);
             assertRefused(
-                    links.introduce(id, new Introduction(new ClusterId(1), stranger, data, id)),
-                    "not of this cluster");
+                    links.introduce(id, new Introduction(new ClusterId(1), stranger, data, id)), "not of this cluster");
         }
     }
 
@@ -145,8 +144,7 @@ class PeerCallHandlerTest {
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             MemberId follower = three.follower();
-            Introduction introduction =
-                    new Introduction(three.clusterId(), three.leader(), new DataId(5), follower);
+            Introduction introduction = new Introduction(three.clusterId(), three.leader(), new DataId(5), follower);
             assertRefused(links.readIndex(follower, introduction, QUICK), "does not lead");
         }
     }
@@ -171,16 +169,14 @@ class PeerCallHandlerTest {
     }
 
     private void assertVoteRefused(String receiver, String sender, String reason) throws Exception {
-        RaftRpcRequestProto header =
-                RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(ByteString.copyFromUtf8(sender))
-                        .setReplyId(ByteString.copyFromUtf8(receiver))
-                        .build();
-        RequestVoteRequestProto vote =
-                RequestVoteRequestProto.newBuilder()
-                        .setServerRequest(header)
-                        .setCandidateTerm(1_000)
-                        .build();
+        RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(sender))
+                .setReplyId(ByteString.copyFromUtf8(receiver))
+                .build();
+        RequestVoteRequestProto vote = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header)
+                .setCandidateTerm(1_000)
+                .build();
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
             assertRefused(links.call(id, PeerCalls.VOTE, vote.toByteArray(), QUICK), reason);
             assertRefused(links.call(id, 99, new byte[0], QUICK), "no call of this version");
@@ -194,23 +190,20 @@ class PeerCallHandlerTest {
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             CompletableFuture<Void> answer = links.propose(three.follower(), batch(1, "/w"));
-            assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(NotCommittedException.class);
+            assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(NotCommittedException.class);
         }
     }
 
     private void assertUntouched() throws Exception {
         assertThat(holds("/w")).isFalse();
         Applied applied = cluster.set(id, "/after", "1").applied();
-        assertThat(applied.state().v2().store().get(KeyPath.of("/before")))
-                .isInstanceOf(Lookup.Found.class);
+        assertThat(applied.state().v2().store().get(KeyPath.of("/before"))).isInstanceOf(Lookup.Found.class);
         assertThat(cluster.member(id).leadership().leader()).isEqualTo(Optional.of(id));
         assertThat(cluster.failures).isEmpty();
     }
 
     private boolean holds(String key) {
-        return cluster.member(id).applied().state().v2().store().get(KeyPath.of(key))
-                instanceof Lookup.Found;
+        return cluster.member(id).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
     }
 
     private static void assertRefused(CompletableFuture<?> answer, String reason) {
@@ -219,13 +212,9 @@ class PeerCallHandlerTest {
     }
 
     private static byte[] batch(long sequence, String key) {
-        Command<KeyOutcome> command =
-                new Command.OfKey(
-                        new KeyCommand.Set(
-                                KeyPath.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER),
-                        RaftCluster.NOW);
-        return BatchCodec.encode(
-                new Batch(new Origin(new MemberId(42), 1), sequence, List.of(command)));
+        Command<KeyOutcome> command = new Command.OfKey(
+                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER), RaftCluster.NOW);
+        return BatchCodec.encode(new Batch(new Origin(new MemberId(42), 1), sequence, List.of(command)));
     }
 
     private static PeerLinks links(RaftCluster cluster, ClusterId clusterId) {

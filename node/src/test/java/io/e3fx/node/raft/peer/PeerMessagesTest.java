@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PeerMessagesTest {
     private static final MemberId X = new MemberId(-1);
     private static final MemberId Y = new MemberId(2);
-    private static final Introduction INTRODUCTION =
-            new Introduction(new ClusterId(-3), X, new DataId(-4), Y);
+    private static final Introduction INTRODUCTION = new Introduction(new ClusterId(-3), X, new DataId(-4), Y);
 
     @Test
     void anIntroductionComesAsItWent() {
@@ -34,12 +33,11 @@ class PeerMessagesTest {
     @ParameterizedTest
     @EnumSource(Verdict.class)
     void aViewComesAsItWent(Verdict verdict) {
-        for (Votes votes :
-                new Votes[] {
-                    new Votes(true, 7, 8, Set.of(X, Y), true, Optional.of(X)),
-                    new Votes(false, 0, -1, Set.of(), false, Optional.empty()),
-                    new Votes(false, 1, 2, Set.of(Y), true, Optional.empty())
-                }) {
+        for (Votes votes : new Votes[] {
+            new Votes(true, 7, 8, Set.of(X, Y), true, Optional.of(X)),
+            new Votes(false, 0, -1, Set.of(), false, Optional.empty()),
+            new Votes(false, 1, 2, Set.of(Y), true, Optional.empty())
+        }) {
             View view = new View(X, new DataId(5), 2, verdict, votes);
             assertThat(View.of(view.toBytes())).isEqualTo(view);
             assertOnlyWhole(view.toBytes(), View::of);

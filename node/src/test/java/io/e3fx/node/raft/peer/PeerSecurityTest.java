@@ -35,7 +35,8 @@ class PeerSecurityTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
     private static final Duration QUICK = Duration.ofSeconds(5);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void membersThatShowEachOtherCertificatesAreACluster() throws Exception {
@@ -99,12 +100,8 @@ class PeerSecurityTest {
 
             RaftCluster.await(
                     "a leader of two",
-                    () ->
-                            cluster.member(ids.get(0)).leadership().leader().isPresent()
-                                    && cluster.member(ids.get(1))
-                                            .leadership()
-                                            .leader()
-                                            .isPresent());
+                    () -> cluster.member(ids.get(0)).leadership().leader().isPresent()
+                            && cluster.member(ids.get(1)).leadership().leader().isPresent());
             cluster.set(ids.get(0), "/a", "1");
             cluster.set(ids.get(1), "/b", "2");
 
@@ -121,8 +118,7 @@ class PeerSecurityTest {
             cluster.speakTls(id, member("ec"));
             cluster.startAll();
 
-            for (String address :
-                    List.of(cluster.address(id), further.host() + ":" + further.port())) {
+            for (String address : List.of(cluster.address(id), further.host() + ":" + further.port())) {
                 assertLetIn(cluster, address, Optional.of(member("rsa")));
                 assertKeptOut(cluster, address, Optional.of(member("stranger")));
                 assertKeptOut(cluster, address, Optional.empty());
@@ -134,13 +130,11 @@ class PeerSecurityTest {
     /** Trusts the member, and shows nothing. */
     private static void assertNobodyIsKeptOut(String address) throws Exception {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-        try (Socket nobody =
-                TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {
-            assertThatThrownBy(
-                            () -> {
-                                nobody.getOutputStream().write(new byte[16]);
-                                var _ = nobody.getInputStream().read();
-                            })
+        try (Socket nobody = TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {
+            assertThatThrownBy(() -> {
+                        nobody.getOutputStream().write(new byte[16]);
+                        var _ = nobody.getInputStream().read();
+                    })
                     .isInstanceOf(IOException.class);
         }
     }
@@ -151,12 +145,11 @@ class PeerSecurityTest {
             MemberId id = cluster.ids().getFirst();
             cluster.speakTls(id, member("ec"));
             cluster.startAll();
-            Clients asksNobody =
-                    new Clients(
-                            Certificates.NOT_ASKED,
-                            Optional.of(TestTls.file("ca.pem")),
-                            Optional.empty(),
-                            new AllowedName.Any());
+            Clients asksNobody = new Clients(
+                    Certificates.NOT_ASKED,
+                    Optional.of(TestTls.file("ca.pem")),
+                    Optional.empty(),
+                    new AllowedName.Any());
             PeerTls tls = PeerTls.open(TestTls.files("rsa", asksNobody));
             assertLetIn(cluster, cluster.address(id), Optional.of(tls));
         }
@@ -191,11 +184,7 @@ class PeerSecurityTest {
         replace(key, "revoked.key");
         replace(authorities, "stranger.pem");
         Clients clients =
-                new Clients(
-                        Certificates.REQUIRED,
-                        Optional.of(authorities),
-                        Optional.empty(),
-                        new AllowedName.Any());
+                new Clients(Certificates.REQUIRED, Optional.of(authorities), Optional.empty(), new AllowedName.Any());
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             cluster.speakTls(id, PeerTls.open(new TlsSettings(own, key, clients, List.of())));
@@ -220,22 +209,21 @@ class PeerSecurityTest {
     }
 
     /** Each on a connection of its own. */
-    private static void assertLetIn(
-            RaftCluster cluster, String address, Optional<PeerTls> security) {
+    private static void assertLetIn(RaftCluster cluster, String address, Optional<PeerTls> security) {
         assertAnswer(cluster, address, security, "no batch of this version");
     }
 
-    private static void assertKeptOut(
-            RaftCluster cluster, String address, Optional<PeerTls> security) {
+    private static void assertKeptOut(RaftCluster cluster, String address, Optional<PeerTls> security) {
         assertAnswer(cluster, address, security, "no connection");
     }
 
-    private static void assertAnswer(
-            RaftCluster cluster, String address, Optional<PeerTls> security, String answer) {
+    private static void assertAnswer(RaftCluster cluster, String address, Optional<PeerTls> security, String answer) {
         PeerNetwork network = cluster.network(security);
         try (PeerLink link = network.link(new MemberUrl("https://" + address))) {
-            byte[] noBatch = ByteBuffer.allocate(9).putLong(cluster.clusterId().value()).array();
-            assertThatThrownBy(() -> link.call(PeerCalls.PROPOSE, noBatch, QUICK).join())
+            byte[] noBatch =
+                    ByteBuffer.allocate(9).putLong(cluster.clusterId().value()).array();
+            assertThatThrownBy(
+                            () -> link.call(PeerCalls.PROPOSE, noBatch, QUICK).join())
                     .hasStackTraceContaining(answer);
         }
     }
@@ -245,10 +233,6 @@ class PeerSecurityTest {
     }
 
     private static Clients clients(AllowedName allowed) {
-        return new Clients(
-                Certificates.REQUIRED,
-                Optional.of(TestTls.file("ca.pem")),
-                Optional.empty(),
-                allowed);
+        return new Clients(Certificates.REQUIRED, Optional.of(TestTls.file("ca.pem")), Optional.empty(), allowed);
     }
 }

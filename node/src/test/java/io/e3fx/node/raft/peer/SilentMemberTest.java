@@ -27,17 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connections that stand and over which nothing comes any more, as after a network that swallowed packets. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 final class SilentMemberTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void allConnectionsToAMemberThatFellSilentAreMadeAnew() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 1_000_000);
                 Relay relay = new Relay();
-                PeerNetwork network =
-                        new PeerNetwork(
-                                Optional.empty(), Optional.empty(), Optional.empty(), 1 << 20);
-                PeerLinks links =
-                        new PeerLinks(cluster.clusterId(), network, Duration.ofMillis(500))) {
+                PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), 1 << 20);
+                PeerLinks links = new PeerLinks(cluster.clusterId(), network, Duration.ofMillis(500))) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
             relay.start(Integer.parseInt(cluster.address(id).replaceFirst(".*:", "")));
@@ -64,8 +62,7 @@ final class SilentMemberTest {
 
     /** Passes bytes on, until it keeps those of the connections that it has. */
     private static final class Relay implements AutoCloseable {
-        private final ServerSocket listening =
-                new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         private final List<Socket> sockets = new CopyOnWriteArrayList<>();
         private volatile List<Socket> silent = List.of();
 
@@ -76,20 +73,19 @@ final class SilentMemberTest {
         }
 
         void start(int to) {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        try {
-                            while (true) {
-                                Socket from = listening.accept();
-                                Socket onward = new Socket(InetAddress.getLoopbackAddress(), to);
-                                sockets.addAll(List.of(from, onward));
-                                Thread.ofVirtual().start(() -> pass(from, onward));
-                                Thread.ofVirtual().start(() -> pass(onward, from));
-                            }
-                        } catch (IOException e) {
-                            return; // The test is over.
-                        }
-                    });
+            Thread.ofVirtual().start(() -> {
+                try {
+                    while (true) {
+                        Socket from = listening.accept();
+                        Socket onward = new Socket(InetAddress.getLoopbackAddress(), to);
+                        sockets.addAll(List.of(from, onward));
+                        Thread.ofVirtual().start(() -> pass(from, onward));
+                        Thread.ofVirtual().start(() -> pass(onward, from));
+                    }
+                } catch (IOException e) {
+                    return; // The test is over.
+                }
+            });
         }
 
         void swallow() {

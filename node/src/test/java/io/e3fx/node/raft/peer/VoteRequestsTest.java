@@ -39,15 +39,9 @@ class VoteRequestsTest {
     }
 
     @Test
-    void aFounderThatIsHeldBackAsksAsSoonAsItMayAndAgainWhileOthersAreHeldBack()
-            throws IOException {
-        Queue<Standing> standings =
-                new ArrayDeque<>(
-                        List.of(
-                                Standing.HELD_BACK,
-                                Standing.HELD_BACK,
-                                Standing.AMONG_FOUNDERS,
-                                Standing.AMONG_FOUNDERS));
+    void aFounderThatIsHeldBackAsksAsSoonAsItMayAndAgainWhileOthersAreHeldBack() throws IOException {
+        Queue<Standing> standings = new ArrayDeque<>(
+                List.of(Standing.HELD_BACK, Standing.HELD_BACK, Standing.AMONG_FOUNDERS, Standing.AMONG_FOUNDERS));
         failures = 1;
         VoteRequests votes = new VoteRequests(this::send, standings::remove, first(), NOTHING);
         votes.ask(RequestVoteRequestProto.getDefaultInstance());
@@ -57,8 +51,7 @@ class VoteRequestsTest {
 
     @Test
     void oneThatIsHeldBackGivesUpWhenItsRoundOfTheElectionIsOver() {
-        VoteRequests votes =
-                new VoteRequests(this::send, () -> Standing.HELD_BACK, first(), NOTHING);
+        VoteRequests votes = new VoteRequests(this::send, () -> Standing.HELD_BACK, first(), NOTHING);
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> votes.ask(request)).isInstanceOf(InterruptedIOException.class);
@@ -68,14 +61,9 @@ class VoteRequestsTest {
 
     @Test
     void whoseVoteIsNotOnTheDiskAsksForNone() {
-        VoteRequests votes =
-                new VoteRequests(
-                        this::send,
-                        () -> Standing.FREE,
-                        first(),
-                        _ -> {
-                            throw new IOException("no disk");
-                        });
+        VoteRequests votes = new VoteRequests(this::send, () -> Standing.FREE, first(), _ -> {
+            throw new IOException("no disk");
+        });
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         assertThatThrownBy(() -> votes.ask(request)).hasMessage("no disk");
         assertThat(sent).isEmpty();

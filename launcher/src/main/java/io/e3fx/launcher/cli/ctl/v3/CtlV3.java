@@ -24,8 +24,7 @@ public final class CtlV3 {
     /** The work of a command. */
     @FunctionalInterface
     private interface Action {
-        void run(V3Session session)
-                throws EtcdException, V3CommandException, IOException, InterruptedException;
+        void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException;
     }
 
     /** The exit status of a process that Ctrl+C ends. */
@@ -37,26 +36,25 @@ public final class CtlV3 {
     private static final String API_LEVEL = "3.4";
 
     /** Commands and options that only etcdctl has. */
-    private static final Set<String> ELSEWHERE =
-            Set.of(
-                    "alarm",
-                    "check",
-                    "defrag",
-                    "elect",
-                    "hashkv",
-                    "lock",
-                    "make-mirror",
-                    "migrate",
-                    "snapshot",
-                    "--debug",
-                    "--discovery-srv",
-                    "-d",
-                    "--discovery-srv-name",
-                    "--insecure-discovery",
-                    "--insecure-skip-tls-verify",
-                    "--insecure-transport",
-                    "--keepalive-time",
-                    "--keepalive-timeout");
+    private static final Set<String> ELSEWHERE = Set.of(
+            "alarm",
+            "check",
+            "defrag",
+            "elect",
+            "hashkv",
+            "lock",
+            "make-mirror",
+            "migrate",
+            "snapshot",
+            "--debug",
+            "--discovery-srv",
+            "-d",
+            "--discovery-srv-name",
+            "--insecure-discovery",
+            "--insecure-skip-tls-verify",
+            "--insecure-transport",
+            "--keepalive-time",
+            "--keepalive-timeout");
 
     private final Console console;
     private final Map<String, String> environment;
@@ -80,8 +78,7 @@ public final class CtlV3 {
      * @param environment the variables {@code ETCDCTL_*}
      * @param arguments those behind {@code ctl}
      */
-    public static int run(
-            Console console, Map<String, String> environment, List<String> arguments) {
+    public static int run(Console console, Map<String, String> environment, List<String> arguments) {
         return new CtlV3(console, environment).line.execute(arguments.toArray(String[]::new));
     }
 
@@ -93,9 +90,7 @@ public final class CtlV3 {
 
     private CommandLine commandLine() {
         CommandLine ctl =
-                group(
-                        "e3fx ctl",
-                        "Keys and members from the command line, as etcdctl does it with ETCDCTL_API=3.");
+                group("e3fx ctl", "Keys and members from the command line, as etcdctl does it with ETCDCTL_API=3.");
         V3Flag.GLOBAL.forEach(flag -> ctl.getCommandSpec().addOption(flag.spec(false)));
         add(
                 ctl,
@@ -158,21 +153,9 @@ public final class CtlV3 {
         CommandLine lease = group(ctl, "lease", "Leases, which end the keys that hang on them.");
         add(lease, "grant", "SECONDS", "Make a lease.", V3LeaseCommands::grant);
         add(lease, "revoke", "ID", "End a lease and its keys.", V3LeaseCommands::revoke);
-        add(
-                lease,
-                "timetolive",
-                "ID",
-                "Say how long a lease has.",
-                V3LeaseCommands::timeToLive,
-                V3Flag.KEYS);
+        add(lease, "timetolive", "ID", "Say how long a lease has.", V3LeaseCommands::timeToLive, V3Flag.KEYS);
         add(lease, "list", "", "List all leases.", V3LeaseCommands::list);
-        add(
-                lease,
-                "keep-alive",
-                "ID",
-                "Renew a lease until Ctrl+C.",
-                V3LeaseCommands::keepAlive,
-                V3Flag.ONCE);
+        add(lease, "keep-alive", "ID", "Renew a lease until Ctrl+C.", V3LeaseCommands::keepAlive, V3Flag.ONCE);
         CommandLine member = group(ctl, "member", "The members of the cluster.");
         add(member, "list", "", "List the members.", V3MemberCommands::list);
         add(
@@ -192,15 +175,8 @@ public final class CtlV3 {
                 V3MemberCommands::update,
                 V3Flag.PEER_URLS);
         add(member, "promote", "ID", "Let a learner vote.", V3MemberCommands::promote);
-        CommandLine endpoint =
-                group(ctl, "endpoint", "Each of the members that --endpoints names.");
-        add(
-                endpoint,
-                "health",
-                "",
-                "Say whether they serve.",
-                V3MemberCommands::health,
-                V3Flag.CLUSTER);
+        CommandLine endpoint = group(ctl, "endpoint", "Each of the members that --endpoints names.");
+        add(endpoint, "health", "", "Say whether they serve.", V3MemberCommands::health, V3Flag.CLUSTER);
         add(
                 endpoint,
                 "status",
@@ -225,20 +201,9 @@ public final class CtlV3 {
         add(user, "delete", "NAME", "Delete a user.", V3AuthCommands::deleteUser);
         add(user, "get", "NAME", "Print a user's roles.", V3AuthCommands::getUser, V3Flag.DETAIL);
         add(user, "list", "", "List all users.", V3AuthCommands::listUsers);
-        add(
-                user,
-                "passwd",
-                "NAME",
-                "Change a password.",
-                V3AuthCommands::changePassword,
-                V3Flag.INTERACTIVE);
+        add(user, "passwd", "NAME", "Change a password.", V3AuthCommands::changePassword, V3Flag.INTERACTIVE);
         add(user, "grant-role", "NAME ROLE", "Give a user a role.", V3AuthCommands::grantRole);
-        add(
-                user,
-                "revoke-role",
-                "NAME ROLE",
-                "Take a role from a user.",
-                V3AuthCommands::revokeRole);
+        add(user, "revoke-role", "NAME ROLE", "Take a role from a user.", V3AuthCommands::revokeRole);
         CommandLine role = group(ctl, "role", "What users may do.");
         add(role, "add", "NAME", "Add a role.", V3AuthCommands::addRole);
         add(role, "delete", "NAME", "Delete a role.", V3AuthCommands::deleteRole);
@@ -288,24 +253,17 @@ public final class CtlV3 {
     }
 
     private static void add(
-            CommandLine parent,
-            String name,
-            String words,
-            String description,
-            Action action,
-            V3Flag... flags) {
+            CommandLine parent, String name, String words, String description, Action action, V3Flag... flags) {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(action).name(name);
-        String synopsis =
-                parent.getCommandSpec().qualifiedName() + " " + name + " [OPTIONS] " + words;
+        String synopsis = parent.getCommandSpec().qualifiedName() + " " + name + " [OPTIONS] " + words;
         spec.usageMessage().description(description).customSynopsis(synopsis.strip());
-        spec.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("0..*")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .hidden(true)
-                        .build());
+        spec.addPositional(PositionalParamSpec.builder()
+                .index("0..*")
+                .arity("0..*")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .hidden(true)
+                .build());
         for (V3Flag flag : flags) {
             spec.addOption(flag.spec(false));
         }
@@ -314,11 +272,10 @@ public final class CtlV3 {
     }
 
     private static CommandSpec withHelp(CommandSpec spec) {
-        return spec.addOption(
-                OptionSpec.builder("-h", "--help")
-                        .usageHelp(true)
-                        .description("Show this help.")
-                        .build());
+        return spec.addOption(OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help.")
+                .build());
     }
 
     private int execute(ParseResult parsed) {
@@ -334,8 +291,7 @@ public final class CtlV3 {
             command.commandSpec().commandLine().usage(console.out());
             return 0;
         }
-        try (V3Session session =
-                new V3Session(console, new V3Arguments(command, parsed, environment))) {
+        try (V3Session session = new V3Session(console, new V3Arguments(command, parsed, environment))) {
             action.run(session);
             return 0;
         } catch (V3CommandException e) {
@@ -372,11 +328,7 @@ public final class CtlV3 {
         if (problem instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
             boolean isFlag = unmatched.isUnknownOption();
-            message =
-                    "unknown "
-                            + (isFlag
-                                    ? "flag: " + word
-                                    : "command \"" + word + "\" for \"" + name + "\"");
+            message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
             if (ELSEWHERE.contains(word)) {
                 message = word + " is not supported here, only by etcdctl itself";
             }

@@ -19,8 +19,7 @@ final class GoStrings {
 
     private static final String ESCAPED = "abfnrtv\\\"'";
     private static final String ESCAPES = "\u0007\b\f\n\r\t\u000b\\\"'";
-    private static final Pattern ESCAPE =
-            Pattern.compile("\\\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|([0-7]{3})|(.))");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|([0-7]{3})|(.))");
 
     private static final String[] SIZES = {"B", "kB", "MB", "GB", "TB"};
     private static final int THOUSAND = 1000;
@@ -34,11 +33,10 @@ final class GoStrings {
         while (next < bytes.length) {
             int length = Math.min(length(bytes[next]), bytes.length - next);
             try {
-                String character =
-                        StandardCharsets.UTF_8
-                                .newDecoder()
-                                .decode(ByteBuffer.wrap(bytes, next, length))
-                                .toString();
+                String character = StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(bytes, next, length))
+                        .toString();
                 text.append(escaped(character.codePointAt(0)));
                 next += length;
             } catch (CharacterCodingException _) {
@@ -71,9 +69,7 @@ final class GoStrings {
                     Character.SPACE_SEPARATOR,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR ->
-                    character == ' '
-                            ? " "
-                            : String.format(character > 0xffff ? "\\U%08x" : "\\u%04x", character);
+                character == ' ' ? " " : String.format(character > 0xffff ? "\\U%08x" : "\\u%04x", character);
             default -> Character.toString(character);
         };
     }

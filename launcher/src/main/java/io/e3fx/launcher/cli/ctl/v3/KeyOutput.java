@@ -15,16 +15,14 @@ import java.util.Map;
 record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
 
     /** The kinds of operations in a transaction, by the names in its JSON. */
-    private static final Map<String, String> OPERATIONS =
-            Map.of(
-                    "response_put", "ResponsePut",
-                    "response_range", "ResponseRange",
-                    "response_delete_range", "ResponseDeleteRange");
+    private static final Map<String, String> OPERATIONS = Map.of(
+            "response_put", "ResponsePut",
+            "response_range", "ResponseRange",
+            "response_delete_range", "ResponseDeleteRange");
 
     static KeyOutput of(V3Session session) {
         V3Arguments arguments = session.arguments();
-        return new KeyOutput(
-                session.output(), arguments.is(V3Flag.HEX), arguments.is(V3Flag.PRINT_VALUE_ONLY));
+        return new KeyOutput(session.output(), arguments.is(V3Flag.HEX), arguments.is(V3Flag.PRINT_VALUE_ONLY));
     }
 
     void put(JsonObject answer) throws V3CommandException {
@@ -86,9 +84,7 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
         List<JsonObject> operations = new ArrayList<>();
         for (JsonObject operation : answer.objects("responses")) {
             String kind = operation.fields().firstEntry().getKey();
-            JsonObject named =
-                    JsonObject.EMPTY.with(
-                            OPERATIONS.getOrDefault(kind, kind), operation.object(kind));
+            JsonObject named = JsonObject.EMPTY.with(OPERATIONS.getOrDefault(kind, kind), operation.object(kind));
             operations.add(JsonObject.EMPTY.with("Response", named));
         }
         return operations.isEmpty() ? answer : answer.with("responses", operations);
@@ -98,13 +94,12 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
         List<JsonObject> events = answer.objects("events");
         switch (output.format()) {
             case JSON ->
-                    output.json(
-                            JsonObject.EMPTY
-                                    .with("Header", answer.object("header"))
-                                    .with("Events", events)
-                                    .with("CompactRevision", answer.number("compact_revision"))
-                                    .with("Canceled", answer.is("canceled"))
-                                    .with("Created", false));
+                output.json(JsonObject.EMPTY
+                        .with("Header", answer.object("header"))
+                        .with("Events", events)
+                        .with("CompactRevision", answer.number("compact_revision"))
+                        .with("Canceled", answer.is("canceled"))
+                        .with("Created", false));
             case FIELDS -> output.header(answer);
             case SIMPLE, TABLE -> {}
         }

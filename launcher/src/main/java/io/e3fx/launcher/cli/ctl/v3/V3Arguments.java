@@ -56,9 +56,8 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
     /** The value from the command line, else from the variable, else the usual one. */
     String text(V3Flag flag) {
         return typed(flag)
-                .or(() ->
-                        Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
-                                .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()))
+                .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
+                        .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()))
                 .orElse(flag.defaultValue());
     }
 

@@ -21,8 +21,7 @@ final class V3AuthCommands {
     private V3AuthCommands() {}
 
     /** Also gives the user root its role, which there must be. */
-    static void enable(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth enable command does not accept any arguments");
         try {
             session.ask("auth/enable", JsonObject.EMPTY);
@@ -37,20 +36,17 @@ final class V3AuthCommands {
         session.output().line("Authentication Enabled");
     }
 
-    static void disable(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth disable command does not accept any arguments");
         session.ask("auth/disable", JsonObject.EMPTY);
         session.output().line("Authentication Disabled");
     }
 
-    static void addUser(V3Session session)
-            throws EtcdException, V3CommandException, IOException, InterruptedException {
+    static void addUser(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         V3Arguments arguments = session.arguments();
-        String name =
-                arguments
-                        .words(1, "user add command requires user name as its argument")
-                        .getFirst();
+        String name = arguments
+                .words(1, "user add command requires user name as its argument")
+                .getFirst();
         String password = arguments.text(V3Flag.NEW_USER_PASSWORD);
         JsonObject request = JsonObject.EMPTY;
         if (arguments.is(V3Flag.NO_PASSWORD)) {
@@ -70,52 +66,40 @@ final class V3AuthCommands {
 
     static void changePassword(V3Session session)
             throws EtcdException, V3CommandException, IOException, InterruptedException {
-        String name =
-                session.arguments()
-                        .words(1, "user passwd command requires user name as its argument")
-                        .getFirst();
-        JsonObject answer =
-                session.ask(
-                        "auth/user/changepw",
-                        JsonObject.EMPTY
-                                .with("name", name)
-                                .with("password", newPassword(name, session)));
+        String name = session.arguments()
+                .words(1, "user passwd command requires user name as its argument")
+                .getFirst();
+        JsonObject answer = session.ask(
+                "auth/user/changepw", JsonObject.EMPTY.with("name", name).with("password", newPassword(name, session)));
         session.output().done(answer, "Password updated");
     }
 
     /** Asked for twice, or with {@code --interactive=false} the first word of standard input. */
-    private static String newPassword(String name, V3Session session)
-            throws V3CommandException, IOException {
+    private static String newPassword(String name, V3Session session) throws V3CommandException, IOException {
         if (!session.arguments().isOr(V3Flag.INTERACTIVE, true)) {
-            String line =
-                    new BufferedReader(
-                                    new InputStreamReader(
-                                            session.console().in(), StandardCharsets.UTF_8))
-                            .readLine();
+            String line = new BufferedReader(
+                            new InputStreamReader(session.console().in(), StandardCharsets.UTF_8))
+                    .readLine();
             return line == null ? "" : line.strip().split("\\s", 2)[0];
         }
         String password = session.console().readPassword("Password of " + name + ": ");
         if (password.isEmpty()) {
             throw V3CommandException.arguments("empty password");
         }
-        String again =
-                session.console()
-                        .readPassword("Type password of " + name + " again for confirmation: ");
+        String again = session.console().readPassword("Type password of " + name + " again for confirmation: ");
         if (!again.equals(password)) {
             throw V3CommandException.arguments("given passwords are different");
         }
         return password;
     }
 
-    static void deleteUser(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user delete command requires user name as its argument");
         JsonObject answer = session.ask("auth/user/delete", JsonObject.EMPTY.with("name", name));
         session.output().done(answer, "User " + name + " deleted");
     }
 
-    static void getUser(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user get command requires user name as its argument");
         JsonObject answer = session.ask("auth/user/get", JsonObject.EMPTY.with("name", name));
         List<String> roles = answer.texts("roles");
@@ -132,8 +116,7 @@ final class V3AuthCommands {
         }
     }
 
-    static void listUsers(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void listUsers(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "user list command requires no arguments");
         JsonObject answer = session.ask("auth/user/list", JsonObject.EMPTY);
         switch (session.output().format()) {
@@ -143,52 +126,35 @@ final class V3AuthCommands {
         }
     }
 
-    static void grantRole(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void grantRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
-                session.arguments()
-                        .words(
-                                2,
-                                "user grant command requires user name and role name as its argument");
-        JsonObject answer =
-                session.ask(
-                        "auth/user/grant",
-                        JsonObject.EMPTY.with("user", words.get(0)).with("role", words.get(1)));
-        session.output()
-                .done(answer, "Role " + words.get(1) + " is granted to user " + words.get(0));
+                session.arguments().words(2, "user grant command requires user name and role name as its argument");
+        JsonObject answer = session.ask(
+                "auth/user/grant", JsonObject.EMPTY.with("user", words.get(0)).with("role", words.get(1)));
+        session.output().done(answer, "Role " + words.get(1) + " is granted to user " + words.get(0));
     }
 
-    static void revokeRole(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void revokeRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
-                session.arguments()
-                        .words(
-                                2,
-                                "user revoke-role requires user name and role name as its argument");
-        JsonObject answer =
-                session.ask(
-                        "auth/user/revoke",
-                        JsonObject.EMPTY.with("name", words.get(0)).with("role", words.get(1)));
-        session.output()
-                .done(answer, "Role " + words.get(1) + " is revoked from user " + words.get(0));
+                session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
+        JsonObject answer = session.ask(
+                "auth/user/revoke", JsonObject.EMPTY.with("name", words.get(0)).with("role", words.get(1)));
+        session.output().done(answer, "Role " + words.get(1) + " is revoked from user " + words.get(0));
     }
 
-    static void addRole(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role add command requires role name as its argument");
         JsonObject answer = session.ask("auth/role/add", JsonObject.EMPTY.with("name", name));
         session.output().done(answer, "Role " + name + " created");
     }
 
-    static void deleteRole(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role delete command requires role name as its argument");
         JsonObject answer = session.ask("auth/role/delete", JsonObject.EMPTY.with("role", name));
         session.output().done(answer, "Role " + name + " deleted");
     }
 
-    static void listRoles(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void listRoles(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "role list command requires no arguments");
         JsonObject answer = session.ask("auth/role/list", JsonObject.EMPTY);
         List<String> roles = answer.texts("roles");
@@ -198,8 +164,7 @@ final class V3AuthCommands {
             case FIELDS -> {
                 output.header(answer);
                 StringBuilder names = new StringBuilder("\"Roles\" :");
-                roles.forEach(
-                        role -> names.append(' ').append(GoStrings.quoted(JsonObject.utf8(role))));
+                roles.forEach(role -> names.append(' ').append(GoStrings.quoted(JsonObject.utf8(role))));
                 output.line(names.toString());
             }
             case JSON -> output.json(answer);
@@ -207,8 +172,7 @@ final class V3AuthCommands {
         }
     }
 
-    static void getRole(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void getRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         role(name(session, "role get command requires role name as its argument"), session);
     }
 
@@ -270,8 +234,7 @@ final class V3AuthCommands {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    static void grantPermission(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void grantPermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words = session.arguments().words();
         if (words.size() < 3) {
             throw V3CommandException.arguments(
@@ -283,15 +246,13 @@ final class V3AuthCommands {
         }
         JsonObject permission =
                 session.arguments().range(words.subList(2, words.size())).with("permType", type);
-        JsonObject answer =
-                session.ask(
-                        "auth/role/grant",
-                        JsonObject.EMPTY.with("name", words.getFirst()).with("perm", permission));
+        JsonObject answer = session.ask(
+                "auth/role/grant",
+                JsonObject.EMPTY.with("name", words.getFirst()).with("perm", permission));
         session.output().done(answer, "Role " + words.getFirst() + " updated");
     }
 
-    static void revokePermission(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words = session.arguments().words();
         if (words.size() < 2) {
             throw V3CommandException.arguments(
@@ -301,10 +262,7 @@ final class V3AuthCommands {
         JsonObject answer = session.ask("auth/role/revoke", range.with("role", words.getFirst()));
         byte[] end = range.bytes("range_end");
         String what = end.length == 0 ? "key " + words.get(1) : "range " + range(words.get(1), end);
-        session.output()
-                .done(
-                        answer,
-                        "Permission of " + what + " is revoked from role " + words.getFirst());
+        session.output().done(answer, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 
     private static String name(V3Session session, String problem) throws V3CommandException {

@@ -72,17 +72,15 @@ enum V3Flag {
 
     /** The flag for picocli; {@link V3Arguments} reads the value. */
     OptionSpec spec(boolean isHidden) {
-        String[] names =
-                switch (this) {
-                    case WRITE_OUT -> new String[] {"-w", option()};
-                    case INTERACTIVE -> new String[] {"-i", option()};
-                    default -> new String[] {option()};
-                };
+        String[] names = switch (this) {
+            case WRITE_OUT -> new String[] {"-w", option()};
+            case INTERACTIVE -> new String[] {"-i", option()};
+            default -> new String[] {option()};
+        };
         boolean isSwitch = label.isEmpty();
         boolean hasDefault = !isSwitch && !defaultValue.isEmpty() && !defaultValue.equals("0");
         String usual = hasDefault ? " (default: " + defaultValue + ")." : ".";
-        OptionSpec.Builder spec =
-                OptionSpec.builder(names).hidden(isHidden).description(description + usual);
+        OptionSpec.Builder spec = OptionSpec.builder(names).hidden(isHidden).description(description + usual);
         return isSwitch
                 ? spec.type(Boolean.class).build()
                 : spec.type(String.class).arity("1").paramLabel(label).build();

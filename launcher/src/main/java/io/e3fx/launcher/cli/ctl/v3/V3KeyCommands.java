@@ -10,18 +10,14 @@ import java.util.Map;
 /** {@code put}, {@code get}, {@code del} and {@code compaction}; the first three also stand in transactions. */
 final class V3KeyCommands {
 
-    private static final Map<String, String> SORT_TARGETS =
-            Map.of(
-                    "", "KEY", "KEY", "KEY", "CREATE", "CREATE", "MODIFY", "MOD", "VALUE", "VALUE",
-                    "VERSION", "VERSION");
+    private static final Map<String, String> SORT_TARGETS = Map.of(
+            "", "KEY", "KEY", "KEY", "CREATE", "CREATE", "MODIFY", "MOD", "VALUE", "VALUE", "VERSION", "VERSION");
 
-    private static final String NO_VALUE =
-            "put command needs 1 argument and input from stdin or 2 arguments";
+    private static final String NO_VALUE = "put command needs 1 argument and input from stdin or 2 arguments";
 
     private V3KeyCommands() {}
 
-    static void put(V3Session session)
-            throws EtcdException, V3CommandException, IOException, InterruptedException {
+    static void put(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         V3Arguments arguments = session.arguments();
         JsonObject request = put(arguments);
         if (!request.is("ignore_value") && arguments.words().size() < 2) {
@@ -52,8 +48,7 @@ final class V3KeyCommands {
         JsonObject request = JsonObject.EMPTY.withBytes("key", JsonObject.utf8(words.getFirst()));
         if (arguments.is(V3Flag.IGNORE_VALUE)) {
             if (words.size() > 1) {
-                throw V3CommandException.arguments(
-                        "put command needs only 1 argument when 'ignore-value' is set");
+                throw V3CommandException.arguments("put command needs only 1 argument when 'ignore-value' is set");
             }
             request = request.with("ignore_value", true);
         } else if (words.size() > 1) {
@@ -66,14 +61,12 @@ final class V3KeyCommands {
         return arguments.is(V3Flag.IGNORE_LEASE) ? request.with("ignore_lease", true) : request;
     }
 
-    static void get(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void get(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         JsonObject request = get(arguments);
         V3Output output = session.output();
         if (arguments.is(V3Flag.COUNT_ONLY) && output.isSimple()) {
-            throw V3CommandException.arguments(
-                    "--count-only is only for `--write-out=fields` and json");
+            throw V3CommandException.arguments("--count-only is only for `--write-out=fields` and json");
         }
         JsonObject answer = session.ask("kv/range", request);
         if (arguments.is(V3Flag.PRINT_VALUE_ONLY) && !output.isSimple()) {
@@ -105,8 +98,7 @@ final class V3KeyCommands {
                 .with("revision", Math.max(0, arguments.number(V3Flag.REV)));
     }
 
-    private static JsonObject sorted(JsonObject request, V3Arguments arguments)
-            throws V3CommandException {
+    private static JsonObject sorted(JsonObject request, V3Arguments arguments) throws V3CommandException {
         String order = arguments.text(V3Flag.ORDER);
         String target = arguments.text(V3Flag.SORT_BY);
         String field = SORT_TARGETS.get(target.toUpperCase(Locale.ROOT));
@@ -116,9 +108,9 @@ final class V3KeyCommands {
         return switch (order.toUpperCase(Locale.ROOT)) {
             // As etcd's client does: keys come in their order anyway.
             case "ASCEND" ->
-                    field.equals("KEY")
-                            ? request
-                            : request.with("sort_order", "ASCEND").with("sort_target", field);
+                field.equals("KEY")
+                        ? request
+                        : request.with("sort_order", "ASCEND").with("sort_target", field);
             case "DESCEND" -> request.with("sort_order", "DESCEND").with("sort_target", field);
             case "" -> request.with("sort_target", field);
             default -> throw unknown("bad sort order " + order);
@@ -129,8 +121,7 @@ final class V3KeyCommands {
         return new V3CommandException(V3CommandException.NOT_SUPPORTED, problem);
     }
 
-    static void delete(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void delete(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         JsonObject request = delete(session.arguments());
         KeyOutput.of(session).delete(session.ask("kv/deleterange", request));
     }
@@ -144,20 +135,17 @@ final class V3KeyCommands {
         return arguments.is(V3Flag.PREV_KV) ? request.with("prev_kv", true) : request;
     }
 
-    static void compact(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void compact(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
-        String revision = arguments.words(1, "compaction command needs 1 argument").getFirst();
+        String revision =
+                arguments.words(1, "compaction command needs 1 argument").getFirst();
         if (!revision.matches("-?[0-9]{1,18}")) {
             throw new V3CommandException(
-                    V3CommandException.FAILED,
-                    "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
+                    V3CommandException.FAILED, "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
         }
         session.ask(
                 "kv/compaction",
-                JsonObject.EMPTY
-                        .with("revision", revision)
-                        .with("physical", arguments.is(V3Flag.PHYSICAL)));
+                JsonObject.EMPTY.with("revision", revision).with("physical", arguments.is(V3Flag.PHYSICAL)));
         session.output().line("compacted revision " + Long.parseLong(revision));
     }
 }

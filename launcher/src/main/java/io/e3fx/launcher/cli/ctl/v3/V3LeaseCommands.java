@@ -36,8 +36,9 @@ final class V3LeaseCommands {
     }
 
     static void grant(V3Session session) throws V3CommandException, InterruptedException {
-        String ttl =
-                session.arguments().words(1, "lease grant command needs TTL argument").getFirst();
+        String ttl = session.arguments()
+                .words(1, "lease grant command needs TTL argument")
+                .getFirst();
         if (!ttl.matches("-?[0-9]{1,18}")) {
             throw V3CommandException.arguments("bad TTL (" + syntax("ParseInt", ttl) + ")");
         }
@@ -46,8 +47,7 @@ final class V3LeaseCommands {
             answer = session.ask("lease/grant", JsonObject.EMPTY.with("TTL", ttl));
         } catch (EtcdException e) {
             throw new V3CommandException(
-                    V3CommandException.FAILED,
-                    "failed to grant lease (" + V3Session.problem(e) + ")");
+                    V3CommandException.FAILED, "failed to grant lease (" + V3Session.problem(e) + ")");
         }
         show(
                 session,
@@ -66,8 +66,7 @@ final class V3LeaseCommands {
             session.output().done(answer, "lease " + shown(id) + " revoked");
         } catch (EtcdException e) {
             throw new V3CommandException(
-                    V3CommandException.FAILED,
-                    "failed to revoke lease (" + V3Session.problem(e) + ")");
+                    V3CommandException.FAILED, "failed to revoke lease (" + V3Session.problem(e) + ")");
         }
     }
 
@@ -75,26 +74,22 @@ final class V3LeaseCommands {
         long id = id(session, "lease timetolive command needs lease ID as argument");
         boolean hasKeys = session.arguments().is(V3Flag.KEYS);
         JsonObject answer =
-                ask(
-                        session,
-                        "lease/timetolive",
-                        JsonObject.EMPTY.with("ID", id).with("keys", hasKeys));
+                ask(session, "lease/timetolive", JsonObject.EMPTY.with("ID", id).with("keys", hasKeys));
         long ttl = answer.number("TTL");
         long granted = answer.number("grantedTTL");
         List<String> keys = answer.texts("keys");
-        String sentence =
-                "lease "
-                        + shown(id)
-                        + " granted with TTL("
-                        + granted
-                        + "s), remaining("
-                        + ttl
-                        + "s)"
-                        + (hasKeys
-                                ? keys.stream()
-                                        .map(V3LeaseCommands::text)
-                                        .collect(Collectors.joining(" ", ", attached keys([", "])"))
-                                : "");
+        String sentence = "lease "
+                + shown(id)
+                + " granted with TTL("
+                + granted
+                + "s), remaining("
+                + ttl
+                + "s)"
+                + (hasKeys
+                        ? keys.stream()
+                                .map(V3LeaseCommands::text)
+                                .collect(Collectors.joining(" ", ", attached keys([", "])"))
+                        : "");
         show(
                 session,
                 answer,
@@ -112,8 +107,9 @@ final class V3LeaseCommands {
 
     static void list(V3Session session) throws V3CommandException, InterruptedException {
         JsonObject answer = ask(session, "lease/leases", JsonObject.EMPTY);
-        List<Long> ids =
-                answer.objects("leases").stream().map(lease -> lease.number("ID")).toList();
+        List<Long> ids = answer.objects("leases").stream()
+                .map(lease -> lease.number("ID"))
+                .toList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {
@@ -125,13 +121,12 @@ final class V3LeaseCommands {
                 ids.forEach(id -> output.field("ID", id));
             }
             case JSON ->
-                    output.json(
-                            flat(answer)
-                                    .with(
-                                            "leases",
-                                            ids.stream()
-                                                    .map(id -> JsonObject.EMPTY.with("id", id))
-                                                    .toList()));
+                output.json(flat(answer)
+                        .with(
+                                "leases",
+                                ids.stream()
+                                        .map(id -> JsonObject.EMPTY.with("id", id))
+                                        .toList()));
             case TABLE -> throw output.unsupported();
         }
     }
@@ -164,10 +159,8 @@ final class V3LeaseCommands {
         }
     }
 
-    private static JsonObject renewed(V3Session session, long id)
-            throws V3CommandException, InterruptedException {
-        try (GatewayStream stream =
-                session.open("lease/keepalive", JsonObject.EMPTY.with("ID", id))) {
+    private static JsonObject renewed(V3Session session, long id) throws V3CommandException, InterruptedException {
+        try (GatewayStream stream = session.open("lease/keepalive", JsonObject.EMPTY.with("ID", id))) {
             return stream.next().orElse(JsonObject.EMPTY);
         } catch (EtcdException e) {
             throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));

@@ -16,22 +16,15 @@ final class V3MemberCommands {
 
     private V3MemberCommands() {}
 
-    static void list(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void list(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         JsonObject answer = session.ask("cluster/member/list", JsonObject.EMPTY);
         List<JsonObject> members = answer.objects("members");
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE, TABLE ->
-                    output.rows(
-                            List.of(
-                                    "ID",
-                                    "Status",
-                                    "Name",
-                                    "Peer Addrs",
-                                    "Client Addrs",
-                                    "Is Learner"),
-                            members.stream().map(V3MemberCommands::row).toList());
+                output.rows(
+                        List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"),
+                        members.stream().map(V3MemberCommands::row).toList());
             case FIELDS -> {
                 output.header(answer);
                 for (JsonObject member : members) {
@@ -57,8 +50,7 @@ final class V3MemberCommands {
                 Boolean.toString(member.is("isLearner")));
     }
 
-    static void add(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void add(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words = session.arguments().words();
         if (words.isEmpty()) {
             throw V3CommandException.arguments("member name not provided");
@@ -67,17 +59,15 @@ final class V3MemberCommands {
             StringBuilder problem = new StringBuilder("too many arguments");
             words.stream()
                     .filter(word -> word.toLowerCase(Locale.ROOT).startsWith("http"))
-                    .forEach(url -> problem.append(", did you mean --peer-urls=").append(url));
+                    .forEach(
+                            url -> problem.append(", did you mean --peer-urls=").append(url));
             throw V3CommandException.arguments(problem.toString());
         }
         String name = words.getFirst();
         JsonObject request = JsonObject.EMPTY.with("peerURLs", peerUrls(session));
-        JsonObject answer =
-                session.ask(
-                        "cluster/member/add",
-                        session.arguments().is(V3Flag.LEARNER)
-                                ? request.with("isLearner", true)
-                                : request);
+        JsonObject answer = session.ask(
+                "cluster/member/add",
+                session.arguments().is(V3Flag.LEARNER) ? request.with("isLearner", true) : request);
         long id = answer.object("member").number("ID");
         V3Output output = session.output();
         output.doneWithoutFields(answer, changed(id, "added to", answer));
@@ -102,38 +92,29 @@ final class V3MemberCommands {
         output.line(name + "=" + GoStrings.quoted(JsonObject.utf8(value)));
     }
 
-    static void remove(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void remove(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer =
-                session.ask("cluster/member/remove", JsonObject.EMPTY.with("ID", unsigned(id)));
+        JsonObject answer = session.ask("cluster/member/remove", JsonObject.EMPTY.with("ID", unsigned(id)));
         session.output().doneWithoutFields(answer, changed(id, "removed from", answer));
     }
 
-    static void update(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void update(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer =
-                session.ask(
-                        "cluster/member/update",
-                        JsonObject.EMPTY
-                                .with("ID", unsigned(id))
-                                .with("peerURLs", peerUrls(session)));
+        JsonObject answer = session.ask(
+                "cluster/member/update",
+                JsonObject.EMPTY.with("ID", unsigned(id)).with("peerURLs", peerUrls(session)));
         session.output().doneWithoutFields(answer, changed(id, "updated in", answer));
     }
 
-    static void promote(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void promote(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer =
-                session.ask("cluster/member/promote", JsonObject.EMPTY.with("ID", unsigned(id)));
+        JsonObject answer = session.ask("cluster/member/promote", JsonObject.EMPTY.with("ID", unsigned(id)));
         session.output().doneWithoutFields(answer, changed(id, "promoted in", answer));
     }
 
     private static String changed(long id, String how, JsonObject answer) {
         return String.format(
-                "Member %16x %s cluster %16x",
-                id, how, answer.object("header").number("cluster_id"));
+                "Member %16x %s cluster %16x", id, how, answer.object("header").number("cluster_id"));
     }
 
     private static List<String> peerUrls(V3Session session) throws V3CommandException {
@@ -150,9 +131,7 @@ final class V3MemberCommands {
             return Long.parseUnsignedLong(id, 16);
         } catch (NumberFormatException _) {
             throw V3CommandException.arguments(
-                    "bad member ID arg ("
-                            + V3LeaseCommands.syntax("ParseUint", id)
-                            + "), expecting ID in Hex");
+                    "bad member ID arg (" + V3LeaseCommands.syntax("ParseUint", id) + "), expecting ID in Hex");
         }
     }
 
@@ -176,8 +155,7 @@ final class V3MemberCommands {
                 .toList();
     }
 
-    static void health(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void health(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Output output = session.output();
         List<JsonObject> all = new ArrayList<>();
         for (String endpoint : endpoints(session)) {
@@ -186,16 +164,15 @@ final class V3MemberCommands {
         switch (output.format()) {
             case SIMPLE -> all.forEach(one -> session.console().err().println(sentence(one)));
             case TABLE ->
-                    output.rows(
-                            List.of("endpoint", "health", "took", "error"),
-                            all.stream()
-                                    .map(one ->
-                                            List.of(
-                                                    one.text("endpoint"),
-                                                    Boolean.toString(one.is("health")),
-                                                    one.text("took"),
-                                                    one.text("error")))
-                                    .toList());
+                output.rows(
+                        List.of("endpoint", "health", "took", "error"),
+                        all.stream()
+                                .map(one -> List.of(
+                                        one.text("endpoint"),
+                                        Boolean.toString(one.is("health")),
+                                        one.text("took"),
+                                        one.text("error")))
+                                .toList());
             case JSON -> output.json(all);
             case FIELDS -> {
                 for (JsonObject one : all) {
@@ -226,11 +203,10 @@ final class V3MemberCommands {
         } catch (EtcdException e) {
             problem = V3Session.problem(e);
         }
-        JsonObject health =
-                JsonObject.EMPTY
-                        .with("endpoint", endpoint)
-                        .with("health", problem.isEmpty())
-                        .with("took", GoStrings.time(Duration.ofNanos(System.nanoTime() - began)));
+        JsonObject health = JsonObject.EMPTY
+                .with("endpoint", endpoint)
+                .with("health", problem.isEmpty())
+                .with("took", GoStrings.time(Duration.ofNanos(System.nanoTime() - began)));
         return problem.isEmpty() ? health : health.with("error", problem);
     }
 
@@ -239,13 +215,10 @@ final class V3MemberCommands {
                 ? health.text("endpoint")
                         + " is healthy: successfully committed proposal: took = "
                         + health.text("took")
-                : health.text("endpoint")
-                        + " is unhealthy: failed to commit proposal: "
-                        + health.text("error");
+                : health.text("endpoint") + " is unhealthy: failed to commit proposal: " + health.text("error");
     }
 
-    static void status(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<JsonObject> all = new ArrayList<>();
         List<String> endpoints = endpoints(session);
         for (String endpoint : endpoints) {
@@ -256,29 +229,25 @@ final class V3MemberCommands {
                 session.console()
                         .err()
                         .println(
-                                "Failed to get the status of endpoint "
-                                        + endpoint
-                                        + " ("
-                                        + V3Session.problem(e)
-                                        + ")");
+                                "Failed to get the status of endpoint " + endpoint + " (" + V3Session.problem(e) + ")");
             }
         }
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE, TABLE ->
-                    output.rows(
-                            List.of(
-                                    "endpoint",
-                                    "ID",
-                                    "version",
-                                    "db size",
-                                    "is leader",
-                                    "is learner",
-                                    "raft term",
-                                    "raft index",
-                                    "raft applied index",
-                                    "errors"),
-                            all.stream().map(V3MemberCommands::statusRow).toList());
+                output.rows(
+                        List.of(
+                                "endpoint",
+                                "ID",
+                                "version",
+                                "db size",
+                                "is leader",
+                                "is learner",
+                                "raft term",
+                                "raft index",
+                                "raft applied index",
+                                "errors"),
+                        all.stream().map(V3MemberCommands::statusRow).toList());
             case FIELDS -> all.forEach(one -> statusFields(one, output));
             case JSON -> output.json(all);
         }
@@ -318,10 +287,10 @@ final class V3MemberCommands {
         output.line("");
     }
 
-    static void moveLeader(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
-        String target =
-                session.arguments().words(1, "move-leader command needs 1 argument").getFirst();
+    static void moveLeader(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String target = session.arguments()
+                .words(1, "move-leader command needs 1 argument")
+                .getFirst();
         long id;
         try {
             id = Long.parseUnsignedLong(target, 16);
@@ -332,18 +301,10 @@ final class V3MemberCommands {
             JsonObject status = session.askAt(endpoint, "maintenance/status", JsonObject.EMPTY);
             long leader = status.number("leader");
             if (leader == status.object("header").number("member_id")) {
-                JsonObject answer =
-                        session.askAt(
-                                endpoint,
-                                "maintenance/transfer-leadership",
-                                JsonObject.EMPTY.with("targetID", unsigned(id)));
+                JsonObject answer = session.askAt(
+                        endpoint, "maintenance/transfer-leadership", JsonObject.EMPTY.with("targetID", unsigned(id)));
                 session.output()
-                        .doneWithoutFields(
-                                answer,
-                                "Leadership transferred from "
-                                        + shown(leader)
-                                        + " to "
-                                        + shown(id));
+                        .doneWithoutFields(answer, "Leadership transferred from " + shown(leader) + " to " + shown(id));
                 return;
             }
         }

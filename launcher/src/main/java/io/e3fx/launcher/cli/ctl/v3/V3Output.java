@@ -23,32 +23,30 @@ final class V3Output {
     }
 
     /** Numbers of 64 bits: strings in the gateway's JSON, numbers in etcdctl's. */
-    private static final Set<String> NUMBERS =
-            Set.of(
-                    "cluster_id",
-                    "member_id",
-                    "revision",
-                    "raft_term",
-                    "create_revision",
-                    "mod_revision",
-                    "version",
-                    "lease",
-                    "count",
-                    "deleted",
-                    "ID",
-                    "TTL",
-                    "dbSize",
-                    "dbSizeInUse",
-                    "leader",
-                    "raftIndex",
-                    "raftTerm",
-                    "raftAppliedIndex");
+    private static final Set<String> NUMBERS = Set.of(
+            "cluster_id",
+            "member_id",
+            "revision",
+            "raft_term",
+            "create_revision",
+            "mod_revision",
+            "version",
+            "lease",
+            "count",
+            "deleted",
+            "ID",
+            "TTL",
+            "dbSize",
+            "dbSizeInUse",
+            "leader",
+            "raftIndex",
+            "raftTerm",
+            "raftAppliedIndex");
 
     /** Words of the gateway's JSON that are numbers in etcdctl's. */
-    private static final Map<String, Map<String, Integer>> WORDS =
-            Map.of(
-                    "type", Map.of("DELETE", 1),
-                    "permType", Map.of("WRITE", 1, "READWRITE", 2));
+    private static final Map<String, Map<String, Integer>> WORDS = Map.of(
+            "type", Map.of("DELETE", 1),
+            "permType", Map.of("WRITE", 1, "READWRITE", 2));
 
     private final Console console;
     private final Format format;
@@ -66,9 +64,7 @@ final class V3Output {
         }
         throw new V3CommandException(
                 V3CommandException.NOT_SUPPORTED,
-                format.equals("protobuf")
-                        ? "protobuf not supported as output format"
-                        : "unsupported output format");
+                format.equals("protobuf") ? "protobuf not supported as output format" : "unsupported output format");
     }
 
     Format format() {
@@ -112,10 +108,7 @@ final class V3Output {
     }
 
     void json(List<JsonObject> messages) {
-        line(
-                messages.stream()
-                        .map(message -> etcdctls(message).toString())
-                        .collect(Collectors.joining(",", "[", "]")));
+        line(messages.stream().map(message -> etcdctls(message).toString()).collect(Collectors.joining(",", "[", "]")));
     }
 
     /** An answer that says no more than that it was done: a sentence, or its header. */
@@ -156,10 +149,7 @@ final class V3Output {
             }
             widths.add(width);
         }
-        String rule =
-                widths.stream()
-                        .map(width -> "-".repeat(width + 2))
-                        .collect(Collectors.joining("+", "+", "+"));
+        String rule = widths.stream().map(width -> "-".repeat(width + 2)).collect(Collectors.joining("+", "+", "+"));
         line(rule);
         line(row(headings, widths, 2));
         line(rule);
@@ -172,9 +162,7 @@ final class V3Output {
         return IntStream.range(0, texts.size())
                 .mapToObj(column -> {
                     String text =
-                            part == 1
-                                    ? texts.get(column)
-                                    : texts.get(column).toUpperCase(Locale.ROOT);
+                            part == 1 ? texts.get(column) : texts.get(column).toUpperCase(Locale.ROOT);
                     int missing = widths.get(column) - text.length();
                     int before = missing / part;
                     return " ".repeat(before + 1) + text + " ".repeat(missing - before + 1);
@@ -187,19 +175,18 @@ final class V3Output {
         JsonObject result = JsonObject.EMPTY;
         for (Map.Entry<String, Object> field : message.fields().entrySet()) {
             String name = field.getKey();
-            Object value =
-                    switch (field.getValue()) {
-                        case JsonObject object -> etcdctls(object);
-                        case List<?> list ->
-                                list.stream()
-                                        .map(e -> e instanceof JsonObject o ? etcdctls(o) : e)
-                                        .toList();
-                        case String text when NUMBERS.contains(name) && text.matches("-?[0-9]+") ->
-                                new BigInteger(text);
-                        case String text when WORDS.containsKey(name) ->
-                                WORDS.getOrDefault(name, Map.of()).getOrDefault(text, 0);
-                        case Object other -> other;
-                    };
+            Object value = switch (field.getValue()) {
+                case JsonObject object -> etcdctls(object);
+                case List<?> list ->
+                    list.stream()
+                            .map(e -> e instanceof JsonObject o ? etcdctls(o) : e)
+                            .toList();
+                case String text when NUMBERS.contains(name) && text.matches("-?[0-9]+") -> new BigInteger(text);
+                case String text
+                when WORDS.containsKey(name) ->
+                    WORDS.getOrDefault(name, Map.of()).getOrDefault(text, 0);
+                case Object other -> other;
+            };
             result = result.with(name, value);
         }
         return result;

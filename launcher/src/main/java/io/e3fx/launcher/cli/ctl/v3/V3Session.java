@@ -55,8 +55,7 @@ final class V3Session implements AutoCloseable {
     }
 
     /** Asks the first member that answers. */
-    JsonObject ask(String method, JsonObject question)
-            throws EtcdException, V3CommandException, InterruptedException {
+    JsonObject ask(String method, JsonObject question) throws EtcdException, V3CommandException, InterruptedException {
         return client().ask(method, question);
     }
 
@@ -80,7 +79,8 @@ final class V3Session implements AutoCloseable {
 
     private GatewayClient client() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
-            List<Endpoint> endpoints = endpoints().stream().map(V3Session::parsed).toList();
+            List<Endpoint> endpoints =
+                    endpoints().stream().map(V3Session::parsed).toList();
             GatewayClient made = new GatewayClient(endpoints, options());
             client = made;
             try {
@@ -95,13 +95,9 @@ final class V3Session implements AutoCloseable {
     }
 
     private ClientOptions options() throws V3CommandException {
-        ClientOptions options =
-                ClientOptions.defaults()
-                        .withLimits(
-                                ClientLimits.defaults()
-                                        .withTimeouts(
-                                                limit(V3Flag.DIAL_TIMEOUT),
-                                                limit(V3Flag.COMMAND_TIMEOUT)));
+        ClientOptions options = ClientOptions.defaults()
+                .withLimits(ClientLimits.defaults()
+                        .withTimeouts(limit(V3Flag.DIAL_TIMEOUT), limit(V3Flag.COMMAND_TIMEOUT)));
         try {
             TlsFiles files = new TlsFiles(file(V3Flag.CACERT), file(V3Flag.CERT), file(V3Flag.KEY));
             if (!files.equals(TlsFiles.none())) {
@@ -118,8 +114,7 @@ final class V3Session implements AutoCloseable {
         String password = arguments.text(V3Flag.PASSWORD);
         int colon = user.indexOf(':');
         if (!password.isEmpty() || colon < 0) {
-            return new Credentials(
-                    user, password.isEmpty() ? console.readPassword("Password: ") : password);
+            return new Credentials(user, password.isEmpty() ? console.readPassword("Password: ") : password);
         }
         return new Credentials(user.substring(0, colon), user.substring(colon + 1));
     }
@@ -142,15 +137,14 @@ final class V3Session implements AutoCloseable {
         return switch (e) {
             case RefusedException refused -> refused.error().message();
             case UnavailableException unavailable ->
-                    unavailable.attempts().stream()
-                            .map(V3Session::problem)
-                            .distinct()
-                            .collect(Collectors.joining("; "));
+                unavailable.attempts().stream()
+                        .map(V3Session::problem)
+                        .distinct()
+                        .collect(Collectors.joining("; "));
             case OutcomeUnknownException unknown ->
-                    unknown.error().isPresent()
-                            ? unknown.error().get().message()
-                            : unknown.attempt()
-                                    + "; it may have been done all the same: look before you repeat it";
+                unknown.error().isPresent()
+                        ? unknown.error().get().message()
+                        : unknown.attempt() + "; it may have been done all the same: look before you repeat it";
             default -> String.valueOf(e.getMessage());
         };
     }

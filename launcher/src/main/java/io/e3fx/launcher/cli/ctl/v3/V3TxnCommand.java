@@ -17,11 +17,9 @@ import picocli.CommandLine.PicocliException;
 final class V3TxnCommand {
 
     private static final Pattern COMPARISON =
-            Pattern.compile(
-                    "(\\w+)\\(" + GoStrings.QUOTED + "\\)\\s+(\\S+)\\s+" + GoStrings.QUOTED + ".*");
+            Pattern.compile("(\\w+)\\(" + GoStrings.QUOTED + "\\)\\s+(\\S+)\\s+" + GoStrings.QUOTED + ".*");
 
-    private static final Pattern WORD =
-            Pattern.compile(GoStrings.QUOTED + "|'([^']*)'|([^'\"\\s]\\S*)");
+    private static final Pattern WORD = Pattern.compile(GoStrings.QUOTED + "|'([^']*)'|([^'\"\\s]\\S*)");
 
     private static final Map<String, String> RESULTS =
             Map.of("=", "EQUAL", "!=", "NOT_EQUAL", ">", "GREATER", "<", "LESS");
@@ -32,25 +30,18 @@ final class V3TxnCommand {
         this.ctl = ctl;
     }
 
-    void run(V3Session session)
-            throws EtcdException, V3CommandException, IOException, InterruptedException {
+    void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         session.arguments().words(0, "txn command does not accept argument");
         BufferedReader in =
-                new BufferedReader(
-                        new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
         List<JsonObject> comparisons = new ArrayList<>();
         for (String line : part("compares:", in, session)) {
             comparisons.add(comparison(line));
         }
-        JsonObject request =
-                JsonObject.EMPTY
-                        .with("compare", comparisons)
-                        .with(
-                                "success",
-                                operations(part("success requests (get, put, del):", in, session)))
-                        .with(
-                                "failure",
-                                operations(part("failure requests (get, put, del):", in, session)));
+        JsonObject request = JsonObject.EMPTY
+                .with("compare", comparisons)
+                .with("success", operations(part("success requests (get, put, del):", in, session)))
+                .with("failure", operations(part("failure requests (get, put, del):", in, session)));
         KeyOutput.of(session).transaction(session.ask("kv/txn", request));
     }
 
@@ -84,21 +75,13 @@ final class V3TxnCommand {
         }
         byte[] value = GoStrings.unquoted(parts.group(4));
         JsonObject comparison =
-                JsonObject.EMPTY
-                        .with("result", result)
-                        .withBytes("key", GoStrings.unquoted(parts.group(2)));
+                JsonObject.EMPTY.with("result", result).withBytes("key", GoStrings.unquoted(parts.group(2)));
         return switch (parts.group(1)) {
             case "val", "value" -> comparison.with("target", "VALUE").withBytes("value", value);
-            case "ver", "version" ->
-                    comparison.with("target", "VERSION").with("version", number(value, line));
-            case "c", "create" ->
-                    comparison
-                            .with("target", "CREATE")
-                            .with("create_revision", number(value, line));
-            case "m", "mod" ->
-                    comparison.with("target", "MOD").with("mod_revision", number(value, line));
-            case String other ->
-                    throw bad("malformed comparison: " + line + " (unknown target " + other + ")");
+            case "ver", "version" -> comparison.with("target", "VERSION").with("version", number(value, line));
+            case "c", "create" -> comparison.with("target", "CREATE").with("create_revision", number(value, line));
+            case "m", "mod" -> comparison.with("target", "MOD").with("mod_revision", number(value, line));
+            case String other -> throw bad("malformed comparison: " + line + " (unknown target " + other + ")");
         };
     }
 
@@ -127,8 +110,7 @@ final class V3TxnCommand {
                     switch (words.getFirst()) {
                         case "put" -> operation("request_put", V3KeyCommands.wholePut(arguments));
                         case "get" -> operation("request_range", V3KeyCommands.get(arguments));
-                        case "del" ->
-                                operation("request_delete_range", V3KeyCommands.delete(arguments));
+                        case "del" -> operation("request_delete_range", V3KeyCommands.delete(arguments));
                         default -> throw bad("invalid txn request: " + line);
                     });
         }

@@ -10,8 +10,7 @@ import java.util.Optional;
 /** {@code watch}: prints changes until Ctrl+C, whichever member goes. */
 final class V3WatchCommand {
 
-    private static final String COMPACTED =
-            "etcdserver: mvcc: required revision has been compacted";
+    private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
     private final KeyOutput output;
     private final V3Session session;
@@ -22,12 +21,10 @@ final class V3WatchCommand {
         this.output = KeyOutput.of(session);
     }
 
-    static void run(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         if (arguments.parsed().originalArgs().contains("--")) {
-            throw V3CommandException.arguments(
-                    "running a command for each event is not supported here");
+            throw V3CommandException.arguments("running a command for each event is not supported here");
         }
         List<String> words = arguments.words();
         if (words.isEmpty()) {
@@ -42,12 +39,10 @@ final class V3WatchCommand {
         watch.follow(arguments.is(V3Flag.PREV_KV) ? range.with("prev_kv", true) : range);
     }
 
-    private void follow(JsonObject range)
-            throws EtcdException, V3CommandException, InterruptedException {
+    private void follow(JsonObject range) throws EtcdException, V3CommandException, InterruptedException {
         while (true) {
             JsonObject request = range.with("start_revision", nextRevision);
-            try (GatewayStream stream =
-                    session.open("watch", JsonObject.EMPTY.with("create_request", request))) {
+            try (GatewayStream stream = session.open("watch", JsonObject.EMPTY.with("create_request", request))) {
                 Optional<JsonObject> message = stream.next();
                 while (message.isPresent()) {
                     show(message.get());
@@ -71,14 +66,11 @@ final class V3WatchCommand {
         if (message.is("canceled")) {
             String reason = message.text("cancel_reason");
             boolean isCompacted = message.number("compact_revision") > 0;
-            session.console()
-                    .err()
-                    .println("watch was canceled (" + (isCompacted ? COMPACTED : reason) + ")");
+            session.console().err().println("watch was canceled (" + (isCompacted ? COMPACTED : reason) + ")");
         }
         output.events(message);
         if (message.is("canceled")) {
-            throw new V3CommandException(
-                    V3CommandException.ENDED_BY_MEMBER, "watch is canceled by the server");
+            throw new V3CommandException(V3CommandException.ENDED_BY_MEMBER, "watch is canceled by the server");
         }
         nextRevision = Math.max(nextRevision, revision + 1);
     }

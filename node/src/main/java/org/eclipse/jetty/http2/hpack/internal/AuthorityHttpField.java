@@ -14,8 +14,7 @@ public class AuthorityHttpField extends HostPortHttpField {
 
     /** The first endpoint of {@code http://host:port} or {@code #initially=[host:port;…]}. */
     private static final Pattern ENDPOINT =
-            Pattern.compile(
-                    "(?:#initially=\\[(?:https?://)?|https?://)(\\[[0-9a-fA-F:]+](?::[0-9]+)?|[^;\\]/]+).*");
+            Pattern.compile("(?:#initially=\\[(?:https?://)?|https?://)(\\[[0-9a-fA-F:]+](?::[0-9]+)?|[^;\\]/]+).*");
 
     /** Reads the host, and the port if there is one. */
     public AuthorityHttpField(String authority) {

@@ -187,9 +187,9 @@ final class GatewayComparison {
     /** Recorded is the revision alone; the cluster, the member and the term must be right, too. */
     private void header(String where, String revision, JsonValue got) {
         String expected = "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"
-                .formatted(names.expand("<cid>"), names.expand("<m0.id>"), names.expand(revision));
+                .formatted(names.expand("<cid>"), names.expand("<asked.id>"), names.expand(revision));
         boolean isRight = got.text("cluster_id", "").equals(names.expand("<cid>"))
-                && got.text("member_id", "").equals(names.expand("<m0.id>"))
+                && got.text("member_id", "").equals(names.expand("<asked.id>"))
                 && got.text("raft_term", "").matches("[1-9][0-9]*")
                 && names.fits(revision, got.text("revision", "0"));
         if (!isRight) {

@@ -22,7 +22,7 @@ class GatewayComparisonTest {
             "kvs":[{"key":"Y2FzZS9h","value":"/w==","lease":"59"}]}\
             """;
 
-    private final Names names = new Names("case", Map.of("cid", "7", "m0.id", "8"), 1);
+    private final Names names = new Names("case", Map.of("cid", "7", "asked.id", "8"), 1);
 
     @Test
     void theRecordedAnswerHasNoDifference() {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
- * Plays recordings of the v3 API over JSON against the only member of a cluster, to which nobody else writes. Confined to one
+ * Plays recordings of the v3 API over JSON against a cluster to which nobody else writes. Confined to one
  * thread.
  *
  * @see GatewayComparison
@@ -26,7 +26,8 @@ final class GatewayPlayer {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private final URI base;
+    private final List<URI> members;
+    private final Map<URI, String> ids = new HashMap<>();
     private final double slow;
     private final Map<String, String> cluster = new HashMap<>();
     private final Map<String, Stream> streams = new HashMap<>();
@@ -34,20 +35,25 @@ final class GatewayPlayer {
     private Names names;
 
     /** A call whose answers are read in the background. */
-    private record Stream(String call, BackgroundRequest background) {}
+    private record Stream(String call, URI member, BackgroundRequest background) {}
 
     /** Looks who is there; {@code slow} is how many times as long as usual things may take. */
-    GatewayPlayer(URI base, double slow) {
-        this.base = base;
+    GatewayPlayer(List<URI> members, double slow) {
+        this.members = members;
         this.slow = slow;
         this.names = new Names("", cluster, slow);
         JsonValue header = ask("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
         cluster.put("cid", header.text("cluster_id", ""));
-        JsonValue member = ask("cluster/member/list", "{}").list("members").getFirst();
-        cluster.put("m0.id", member.text("ID", ""));
-        cluster.put("m0.name", member.text("name", ""));
-        cluster.put("m0.peer", ((JsonValue.Text) member.list("peerURLs").getFirst()).value());
-        cluster.put("m0.client", ((JsonValue.Text) member.list("clientURLs").getFirst()).value());
+        for (JsonValue member : ask("cluster/member/list", "{}").list("members")) {
+            String client = ((JsonValue.Text) member.list("clientURLs").getFirst()).value();
+            String name = "m" + members.indexOf(URI.create(client));
+            ids.put(URI.create(client), member.text("ID", ""));
+            cluster.put(name + ".id", member.text("ID", ""));
+            cluster.put(name + ".name", member.text("name", ""));
+            cluster.put(
+                    name + ".peer", ((JsonValue.Text) member.list("peerURLs").getFirst()).value());
+            cluster.put(name + ".client", client);
+        }
     }
 
     /** Plays one and returns a sentence for each thing that was not as recorded; none is success. */
@@ -88,8 +94,9 @@ final class GatewayPlayer {
         } else if (step.field("close").isPresent()) {
             streams.remove(step.text("close", "")).background().close();
         } else if (step.field("id").isPresent()) {
-            BackgroundRequest background = new BackgroundRequest(base, call(step), names);
-            streams.put(step.text("id", ""), new Stream(step.text("call", ""), background));
+            URI member = member(step);
+            BackgroundRequest background = new BackgroundRequest(member, call(step), names);
+            streams.put(step.text("id", ""), new Stream(step.text("call", ""), member, background));
             background.awaitLine(slower(seconds(step.text("quiet", "3"))));
         } else {
             return answerUntilItFits(step);
@@ -102,8 +109,10 @@ final class GatewayPlayer {
         while (true) {
             Optional<Stream> stream = Optional.ofNullable(streams.get(step.text("await", "")));
             String call = stream.map(Stream::call).orElse(step.text("call", ""));
+            URI member = stream.map(Stream::member).orElseGet(() -> member(step));
+            names.save("asked.id", ids.get(member));
             PlayedAnswer answer =
-                    stream.isPresent() ? collect(step, stream.get().background()) : send(step);
+                    stream.isPresent() ? collect(step, stream.get().background()) : send(member, step);
             save(step, answer);
             List<String> problems = step.field("expect").isPresent()
                     ? GatewayComparison.differences(step, call, answer, names)
@@ -123,8 +132,25 @@ final class GatewayPlayer {
                 count.equals("0") ? timeout : slower(timeout));
     }
 
+    private URI member(JsonValue step) {
+        return switch (step.text("node", "0")) {
+            case "leader" -> members.stream().filter(this::leads).findFirst().orElseThrow();
+            case "follower" ->
+                members.stream().filter(member -> !leads(member)).findFirst().orElseThrow();
+            case String number -> members.get(Integer.parseInt(number));
+        };
+    }
+
+    private boolean leads(URI member) {
+        return ask("maintenance/status", "{}").text("leader", "").equals(ids.get(member));
+    }
+
     private PlayedAnswer send(JsonValue step) {
-        try (WireClient client = WireClient.send(base, call(step), names, slower(TIMEOUT))) {
+        return send(member(step), step);
+    }
+
+    private PlayedAnswer send(URI member, JsonValue step) {
+        try (WireClient client = WireClient.send(member, call(step), names, slower(TIMEOUT))) {
             return new PlayedAnswer.Whole(client.head(), client.body());
         } catch (IOException | RuntimeException e) {
             return new PlayedAnswer.None(String.valueOf(e));

@@ -9,17 +9,17 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real member answers over the JSON gateway as etcd 3.5.30 did when it was recorded. */
+/** Real members respond over the JSON gateway as etcd 3.5.30 did when it was recorded. */
 @Tag("long")
 @Timeout(300)
 class GatewayRecordingsIT {
@@ -37,45 +37,57 @@ class GatewayRecordingsIT {
             "11-sequences",
             "90-auth");
 
-    /** Those of three members, and those that wait for time to pass. */
-    private static final Set<String> LEFT_OUT = Set.of("cluster", "slow");
-
-    /** There is no database file to send. */
-    private static final String SNAPSHOT = "snapshot";
+    /** The recordings that are not played, each with its reason. */
+    private static final Map<String, String> NOT_PLAYED =
+            Map.of("snapshot", "members have no bbolt file to send; 'e3fx save' replaces it");
 
     private static final double SLOW = 1.5;
 
     @TempDir
-    private static Path folder;
+    private Path folder;
 
-    private static MemberProcesses member;
-
-    @BeforeAll
-    static void startMember() throws Exception {
-        // As etcd's own: the shortest lease follows from it (case lease-grant-short), and case
-        // http-cors comes from that page.
-        member = MemberProcesses.start(folder, 1, "--election-timeout=1000", "--cors=*,http://example.org");
-    }
-
-    @AfterAll
-    static void endMember() {
-        member.close();
+    @TestFactory
+    Stream<DynamicTest> oneMemberRespondsAsRecorded() throws Exception {
+        return play(1, recording -> !needsCluster(recording));
     }
 
     @TestFactory
-    Stream<DynamicTest> theAnswersAreAsRecorded() {
-        GatewayPlayer player = new GatewayPlayer(member.clientUrls().getFirst(), SLOW);
-        return FILES.stream()
-                .flatMap(GatewayRecordingsIT::recordings)
-                .filter(GatewayRecordingsIT::isPlayed)
-                .map(recording -> DynamicTest.dynamicTest(
-                        recording.text("name", ""),
-                        () -> assertThat(player.play(recording)).isEmpty()));
+    Stream<DynamicTest> threeMembersRespondAsRecorded() throws Exception {
+        return play(3, GatewayRecordingsIT::needsCluster);
     }
 
-    private static boolean isPlayed(JsonValue recording) {
-        return recording.list("tags").stream().noneMatch(tag -> LEFT_OUT.contains(((JsonValue.Text) tag).value()))
-                && !recording.text("name", "").equals(SNAPSHOT);
+    @Test
+    void everyRecordingThatIsNotPlayedExists() {
+        assertThat(recordings().map(GatewayRecordingsIT::name)).containsAll(NOT_PLAYED.keySet());
+    }
+
+    private Stream<DynamicTest> play(int size, Predicate<JsonValue> selected) throws Exception {
+        // etcd's default election timeout determines the minimum TTL (case lease-grant-short).
+        // Case http-cors sends that origin.
+        MemberProcesses members =
+                MemberProcesses.start(folder, size, "--election-timeout=1000", "--cors=*,http://example.org");
+        GatewayPlayer player = new GatewayPlayer(members.clientUrls(), SLOW);
+        return recordings()
+                .filter(selected)
+                .filter(recording -> !NOT_PLAYED.containsKey(name(recording)))
+                .map(recording -> DynamicTest.dynamicTest(
+                        name(recording),
+                        () -> assertThat(player.play(recording))
+                                .as(name(recording))
+                                .isEmpty()))
+                .onClose(members::close);
+    }
+
+    private static String name(JsonValue recording) {
+        return recording.text("name", "");
+    }
+
+    private static boolean needsCluster(JsonValue recording) {
+        return recording.list("tags").contains(new JsonValue.Text("cluster"));
+    }
+
+    private static Stream<JsonValue> recordings() {
+        return FILES.stream().flatMap(GatewayRecordingsIT::recordings);
     }
 
     private static Stream<JsonValue> recordings(String file) {

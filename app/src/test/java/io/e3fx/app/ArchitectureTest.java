@@ -13,6 +13,7 @@ import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 
 @AnalyzeClasses(packages = "io.e3fx.app", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -111,8 +112,30 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule pureCoresKnowNothingOfJavaFx = noClasses()
             .that()
-            .haveNameMatching(
-                    ".*\\.(KeyTree|Rows|Row|EditState|EditTransitions|Lines|Merge|Difference|Change|Entry|Journal|Restoring|StartProgress|Settings|EventRing|SeenEvent|AccountForm|Chosen|NewCluster|LogEnd|MemberCommand)(\\$.*)?")
+            .belongToAnyOf(named(
+                    "keys.KeyTree",
+                    "text.Rows",
+                    "keys.TreeRow",
+                    "keys.TreeEntry",
+                    "keys.TreeLines",
+                    "editor.EditState",
+                    "editor.EditTransitions",
+                    "compare.ValueLines",
+                    "compare.Merge",
+                    "compare.Difference",
+                    "changes.Change",
+                    "changes.JournalEntry",
+                    "changes.Journal",
+                    "changes.UndoRequest",
+                    "local.StartProgress",
+                    "shell.Settings",
+                    "events.EventRing",
+                    "events.SeenEvent",
+                    "accounts.AccountForm",
+                    "accounts.AccountSelection",
+                    "local.NewCluster",
+                    "local.LogEnd",
+                    "members.MemberCommand"))
             .should()
             .dependOnClassesThat()
             .resideInAPackage("javafx..");
@@ -147,4 +170,17 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule looksAreMadeByStyleSheetsAlone =
             noClasses().should().callMethod(javafx.scene.Node.class, "setStyle", String.class);
+
+    /** Loads classes by name, because some are not public. A name that no longer exists fails the test. */
+    private static Class<?>[] named(String... names) {
+        return Stream.of(names).map(ArchitectureTest::load).toArray(Class<?>[]::new);
+    }
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName("io.e3fx.app." + name, false, ArchitectureTest.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new AssertionError("a rule names a class that does not exist: " + name, e);
+        }
+    }
 }

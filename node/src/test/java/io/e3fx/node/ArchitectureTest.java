@@ -110,7 +110,7 @@ class ArchitectureTest {
     static final ArchRule v2DoesNotKnowV3 = strangers("v2", "v3");
 
     @ArchTest
-    static final ArchRule v3DoesNotKnowV2 = strangers("v3", "v2").allowEmptyShould(true);
+    static final ArchRule v3DoesNotKnowV2 = strangers("v3", "v2");
 
     @ArchTest
     static final ArchRule noCycles = slices().matching(ROOT + ".(**)").should().beFreeOfCycles();

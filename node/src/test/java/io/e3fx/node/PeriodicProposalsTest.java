@@ -187,8 +187,14 @@ class PeriodicProposalsTest {
     void closingEndsTheTicker() throws Exception {
         proposals.start();
         var _ = cluster.take();
+        Thread ticker = cluster.proposer;
+        assertThat(ticker.isAlive()).isTrue();
+
         proposals.close();
-        proposals.close();
+
+        assertThat(ticker.join(Duration.ofSeconds(30)))
+                .as("the ticker has ended")
+                .isTrue();
     }
 
     private void settled() {
@@ -210,6 +216,7 @@ class PeriodicProposalsTest {
         private final AtomicInteger faults = new AtomicInteger();
         private final AtomicInteger refusals = new AtomicInteger();
         private volatile Applied applied = new Applied(State.founding(ONE), 1, 1);
+        private volatile Thread proposer;
         private volatile Leadership.Role role = Leadership.Role.LEADER;
 
         @Override
@@ -223,6 +230,7 @@ class PeriodicProposalsTest {
                 throw new IllegalStateException("refused for the test");
             }
             Waiting<R> proposal = new Waiting<>(command, new CompletableFuture<>());
+            proposer = Thread.currentThread();
             waiting.add(proposal);
             proposed.add(command);
             return proposal.result();

@@ -6,7 +6,8 @@
   <name>e3fx app</name>
 
   <properties>
-    <test.argLine>-Dglass.platform=Headless -Dprism.order=sw</test.argLine>
+    <!-- TestFX moves the mouse in up to 200 steps by default. -->
+    <test.argLine>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot.move_max_count=4</test.argLine>
   </properties>
 
   <dependencies>

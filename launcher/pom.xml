@@ -5,6 +5,10 @@
   <artifactId>launcher</artifactId>
   <name>e3fx launcher</name>
 
+  <properties>
+    <it.runOrder>reversealphabetical</it.runOrder>
+  </properties>
+
   <dependencies>
     <!-- Only the order of the build: the tests start packaged nodes, nothing compiles against them. -->
     <dependency>
@@ -45,6 +49,27 @@
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
           <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Members in integration tests start from the AOT cache, as those of an installation do. -->
+            <id>node-cache</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-De3fx.node.lib=${e3fx.node.lib}</argument>
+                <argument>-cp</argument><argument>${project.build.directory}/lib/*</argument>
+                <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -33,6 +33,7 @@ import org.testfx.framework.junit5.Start;
 /** Real members that go on when the application ends, and the next one, which finds them. */
 @Timeout(300)
 @ExtendWith(FxExtension.class)
+@ExtendWith(DefaultPorts.class)
 class AppKeptRunningIT {
 
     private static final Duration START = Duration.ofSeconds(60);

@@ -40,6 +40,7 @@ import org.testfx.framework.junit5.Start;
 /** The window on real members that it starts itself. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
+@ExtendWith(DefaultPorts.class)
 class AppLocalClusterIT {
 
     private static final Duration START = Duration.ofSeconds(60);

@@ -23,7 +23,7 @@ public final class CuttableProxy implements AutoCloseable {
 
     /** A cable that ends nowhere yet. */
     public CuttableProxy() throws IOException {
-        this.front = new ServerSocket(OneMember.freePort(), 50, InetAddress.getLoopbackAddress());
+        this.front = new ServerSocket(FreePorts.next(), 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 

@@ -59,6 +59,7 @@ class DraftsAfterKillIT {
     private static Process start(String url, Path home, String... more) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
                 "-Dglass.platform=Headless",
                 "-Dprism.order=sw",
                 "--enable-native-access=ALL-UNNAMED",

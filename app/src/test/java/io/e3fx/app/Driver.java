@@ -162,8 +162,7 @@ final class Driver {
                 .filter(window -> window instanceof Stage)
                 .toList()
                 .getLast()));
-        robot.write(text, 0);
-        WaitForAsyncUtils.waitForFxEvents();
+        robot.write(text);
     }
 
     boolean hasFocus(String query) {

@@ -29,6 +29,7 @@ import org.testfx.framework.junit5.Start;
 /** Whatever the command line does to clusters on this machine, done in the window, with real members. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
+@ExtendWith(DefaultPorts.class)
 class LocalCardsIT {
 
     private static final Duration START = Duration.ofSeconds(60);

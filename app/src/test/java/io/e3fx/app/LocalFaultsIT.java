@@ -67,7 +67,7 @@ class LocalFaultsIT {
     private static void found(Path folder) throws Exception {
         LocalCluster.open(
                         new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER),
-                        ClusterSpec.of(3, OneMember.freePort()),
+                        ClusterSpec.of(3, FreePorts.next()),
                         NodeRuntime.find(),
                         _ -> {})
                 .close();

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.Start;
 
 /** On our own members: the local cluster is started in the window. */
+@ExtendWith(DefaultPorts.class)
 class LocalScenariosIT extends Scenarios {
 
     @Start

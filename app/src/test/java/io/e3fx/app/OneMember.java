@@ -8,16 +8,12 @@ import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -28,21 +24,16 @@ public final class OneMember implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(60);
     private static final long PAUSE_NANOS = 20_000_000;
 
-    /** Below the range from which systems take ports for outgoing connections. */
-    private static final int FIRST_PORT = 12_000;
-
-    private static final int LAST_PORT = 32_000;
-
     private final List<String> program;
     private final Path folder;
     private final int clientPort;
-    private final int peerPort = freePort();
+    private final int peerPort = FreePorts.next();
     private final String advertised;
     private final Optional<Certificates> certificates;
     private Process process;
 
     private OneMember(List<String> program, Path folder, int cablePort) throws IOException {
-        this(program, folder, cablePort, freePort());
+        this(program, folder, cablePort, FreePorts.next());
     }
 
     private OneMember(List<String> program, Path folder, int cablePort, int clientPort) throws IOException {
@@ -78,12 +69,13 @@ public final class OneMember implements AutoCloseable {
 
     /** The same that wants certificates of its clients, as that of a Kubernetes cluster does. */
     static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
-        return new OneMember(List.of("etcd", "--enable-v2=false"), folder, 0, freePort(), Optional.of(certificates));
+        return new OneMember(
+                List.of("etcd", "--enable-v2=false"), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
     /** Ours that wants certificates of its clients. */
     static OneMember ofOurs(Path folder, Certificates certificates) throws IOException {
-        return new OneMember(ours(), folder, 0, freePort(), Optional.of(certificates));
+        return new OneMember(ours(), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
     /** The real etcd at a port that somebody else had before. */
@@ -109,19 +101,6 @@ public final class OneMember implements AutoCloseable {
     /** The same that tells clients another port of this machine than the one it listens on. */
     public static OneMember ofOurs(Path folder, int advertisedPort) throws IOException {
         return new OneMember(ours(), folder, advertisedPort);
-    }
-
-    /** A port that was free a moment ago and is not taken by outgoing connections. */
-    public static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
-            try (ServerSocket socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                return port;
-            } catch (IOException _) {
-                // Somebody has it; there are many.
-            }
-        }
     }
 
     /** Where it listens. */
@@ -187,16 +166,9 @@ public final class OneMember implements AutoCloseable {
         return ours(384);
     }
 
-    /** Without the start's cache, which needs the launcher. */
     private static List<String> ours(int heapMib) throws IOException {
         try {
-            NodeRuntime runtime = NodeRuntime.find();
-            return List.of(
-                    runtime.javaHome().resolve("bin").resolve("java").toString(),
-                    "-XX:+UseSerialGC",
-                    "-Xmx" + heapMib + "m",
-                    "-jar",
-                    runtime.nodeJar().toString());
+            return NodeRuntime.find().command(List.of("-Xmx" + heapMib + "m"), List.of());
         } catch (ClusterException e) {
             throw new IOException(e);
         }

@@ -61,15 +61,6 @@ class OurV3ScenariosIT extends V3Scenarios {
         driver.await("it is told", () -> driver.showsPartly("Someone else has deleted /d"));
     }
 
-    @Test
-    void whatEndsSoonInTheV2ApiIsExtendedOrKept() {
-        String keys = member.url() + "/v2/keys/session/";
-        Driver.curl("-XPUT", keys + "900", "-d", "value=1", "-d", "ttl=900");
-        Driver.curl("-XPUT", keys + "300", "-d", "value=1", "-d", "ttl=300");
-        openPage(ApiVersion.V2);
-        extendAndKeepWhatEnds(() -> {});
-    }
-
     private boolean isTimed(String key) {
         return ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64(key))).contains("\"lease\"");
     }

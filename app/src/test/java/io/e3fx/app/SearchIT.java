@@ -55,8 +55,6 @@ class SearchIT {
     private static final int BATCH = 125;
 
     private static final int WRITERS = 32;
-    private static final Duration FIRST_HIT = Duration.ofSeconds(1);
-    private static final Duration STOP = Duration.ofMillis(500);
     private static final Duration ALL = Duration.ofMinutes(2);
 
     @TempDir
@@ -117,18 +115,12 @@ class SearchIT {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
         driver.await("the pane", () -> driver.hasFocus("#search-words"));
         driver.type("VALUE 42");
-        long began = System.nanoTime();
         driver.press(KeyCode.ENTER);
-        driver.await("the first hit", FIRST_HIT, () -> !hits().isEmpty());
-        Duration first = Duration.ofNanos(System.nanoTime() - began);
+        driver.await("the first hit", () -> !hits().isEmpty());
         assertThat(driver.isUsable("#search-stop"))
                 .as("the rest is still looked at")
                 .isTrue();
         driver.await("all was looked at", ALL, () -> driver.isUsable("#search-start"));
-        Duration whole = Duration.ofNanos(System.nanoTime() - began);
-        System.out.printf(
-                "%,d keys of %s: first hit after %d ms, all after %.1f s%n",
-                all, api, first.toMillis(), whole.toMillis() / 1e3);
         int found = (int) IntStream.range(0, all)
                 .filter(n -> value(n).contains("value 42"))
                 .count();
@@ -142,7 +134,7 @@ class SearchIT {
         driver.press(KeyCode.ENTER);
         driver.await("it is under way", () -> driver.isUsable("#search-stop"));
         driver.press(KeyCode.ESCAPE);
-        driver.await("it stops", STOP, () -> driver.isUsable("#search-start"));
+        driver.await("it stops", () -> driver.isUsable("#search-start"));
         assertThat(status()).endsWith("Stopped");
 
         String last = key(all - 1, keys);

@@ -10,61 +10,19 @@ import io.e3fx.app.search.Hit;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
-import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Lease;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
 
-/** What people do with leases of the v3 API in the window, and how the scenarios of that API begin. */
-@ExtendWith(FxExtension.class)
-abstract class V3LeaseScenarios {
-
-    @TempDir
-    static Path home;
-
-    Path folder;
-    private Wiring wiring;
-    Driver driver;
-    OneMember member;
-
-    /** A cluster of one member. */
-    abstract OneMember member(Path folder) throws IOException;
-
-    /** To be called by a start method of the class itself: TestFX looks for it there alone. */
-    final void open(Stage stage) throws IOException {
-        folder = Files.createTempDirectory(home, "app");
-        wiring = new Wiring(stage, Optional.of(folder), Settings.defaults());
-        wiring.window().show();
-    }
-
-    @BeforeEach
-    void drive(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
-        member = member(folder.resolve("member")).awaitServing();
-    }
-
-    @AfterEach
-    void end() throws InterruptedException {
-        driver.close();
-        member.close();
-    }
+/** What users do with leases of the v3 API in the window. */
+abstract class V3LeaseScenarios extends V3Window {
 
     @Test
     @Tag("long")
@@ -212,36 +170,6 @@ abstract class V3LeaseScenarios {
         driver.press(KeyCode.ENTER);
         driver.await("on it, too", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
         driver.await("its time", () -> timeLeft().matches("\\d+ min.*"));
-    }
-
-    final void openPage(ApiVersion api) {
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url()));
-        open(access.with(api));
-    }
-
-    final void connect() {
-        openPage(ApiVersion.V3);
-    }
-
-    final void open(ClusterAccess access) {
-        driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
-    }
-
-    final void put(String key, String value) {
-        curl().put(key, value);
-    }
-
-    final String get(String key) {
-        return curl().get(key);
-    }
-
-    final String ask(String method, String question) {
-        return curl().ask("kv/" + method, question);
-    }
-
-    private V3Curl curl() {
-        return new V3Curl(member.url(), List.of());
     }
 
     private List<String> ending() {

@@ -26,7 +26,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 /** What a person does with the keys of the v3 API, from an address on. */
-abstract class V3Scenarios extends V3LeaseScenarios {
+abstract class V3Scenarios extends V3Window {
 
     @Test
     void anAddressIsEnoughAndWhatOthersChangeIsFollowedAndNotOverwritten() throws Exception {

@@ -6,8 +6,11 @@ import java.util.function.Predicate;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
@@ -89,6 +92,23 @@ public final class FxExtension extends ApplicationExtension {
     @Override
     public FxRobot moveTo(PointQuery place, Motion motion) {
         return super.moveTo(found(place), motion);
+    }
+
+    /** Sends the key events of each character without TestFX' pause of 75 ms between them. */
+    @Override
+    public FxRobot write(String text) {
+        Scene scene = onFx(() -> window(Window::isFocused).getScene());
+        for (char character : text.toCharArray()) {
+            KeyCode key = switch (character) {
+                case '\n' -> KeyCode.ENTER;
+                case '\t' -> KeyCode.TAB;
+                default -> KeyCode.UNDEFINED;
+            };
+            robotContext().getBaseRobot().typeKeyboard(scene, key, String.valueOf(character));
+            onFx(() -> true);
+        }
+        WaitForAsyncUtils.waitForFxEvents();
+        return this;
     }
 
     private PointQuery visible(String query) {

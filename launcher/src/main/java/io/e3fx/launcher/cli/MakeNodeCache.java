@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class MakeNodeCache {
     private MakeNodeCache() {}
 
-    /** Makes the cache beside the jars; without arguments. The exit status is 1 when it could not be made. */
+    /** Creates the cache beside the jars unless it is up to date. Takes no arguments. The exit status is 1 when it could not be made. */
     public static void main(String[] args) throws IOException, InterruptedException {
         System.exit(make(Console.ofProcess()));
     }
@@ -25,8 +25,9 @@ public final class MakeNodeCache {
     private static int make(Console console) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory("e3fx-training");
         try {
-            NodeRuntime runtime = NodeCache.make(NodeRuntime.find(), scratch);
-            console.out().println("made " + runtime.cache().orElseThrow());
+            NodeRuntime found = NodeRuntime.find();
+            NodeRuntime runtime = found.cache().isPresent() ? found : NodeCache.make(found, scratch);
+            console.out().println("AOT cache: " + runtime.cache().orElseThrow());
             return ExitCode.OK;
         } catch (ClusterException e) {
             console.err().println("e3fx: " + e.getMessage());

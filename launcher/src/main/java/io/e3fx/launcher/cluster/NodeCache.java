@@ -12,9 +12,9 @@ import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -127,12 +127,22 @@ public final class NodeCache {
             training.start();
             training.work();
             Path notes = training.first().end();
-            Files.move(notes, file, StandardCopyOption.REPLACE_EXISTING);
+            deleteCaches(runtime.nodeLib());
+            Files.move(notes, file);
             return runtime.withCache(file);
         } catch (IOException | EtcdException e) {
             throw new ClusterException("the nodes' cache was not made: " + e.getMessage(), e);
         } finally {
             training.trainees.forEach(trainee -> trainee.process.destroyForcibly());
+        }
+    }
+
+    /** Caches of earlier jars are never used again, and each takes about 60 MB. */
+    private static void deleteCaches(Path nodeLib) throws IOException {
+        try (DirectoryStream<Path> caches = Files.newDirectoryStream(nodeLib, START + "*" + END)) {
+            for (Path cache : caches) {
+                Files.delete(cache);
+            }
         }
     }
 

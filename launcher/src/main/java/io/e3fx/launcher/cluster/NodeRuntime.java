@@ -96,6 +96,11 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     /** The command that runs the node with these arguments. */
     List<String> command(List<String> arguments) {
+        return command(List.of(), arguments);
+    }
+
+    /** The same with additional JVM options, which override the defaults. */
+    public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(java().toString());
         command.addAll(JVM_FLAGS);
@@ -103,6 +108,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
             command.addAll(NO_REPLAY);
             command.add("-XX:AOTCache=" + file);
         });
+        command.addAll(jvmOptions);
         command.add("-jar");
         command.add(nodeJar.toString());
         command.addAll(arguments);

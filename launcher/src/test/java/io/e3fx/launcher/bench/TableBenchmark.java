@@ -5,13 +5,10 @@ import static io.e3fx.launcher.cluster.ClusterFixture.await;
 
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.NodeCache;
-import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.StartedMembers;
 import io.e3fx.launcher.cluster.StartedMembers.Program;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +40,6 @@ class TableBenchmark {
     @BeforeAll
     static void prepare() throws Exception {
         Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "there is an etcd to compare with");
-        NodeCache.make(NodeRuntime.find(), Files.createDirectory(folder.resolve("training")));
     }
 
     /** Both programs at the same time, each in a folder of its own. */

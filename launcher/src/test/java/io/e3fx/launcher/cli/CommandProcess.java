@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +14,21 @@ final class CommandProcess {
 
     private CommandProcess() {}
 
+    /** The command with the JVM options of {@code packaging/start.sh} and its clusters in this folder. */
+    static ProcessBuilder builder(Path home, String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("E3FX_HOME", home.toString());
+        return builder;
+    }
+
     /** Runs it with its clusters in this folder; its standard error is empty, for it comes with its output. */
     static CommandRun run(Path home, String... arguments) throws IOException, InterruptedException {
         return runWithin(List.of(), home, arguments);
@@ -23,16 +37,8 @@ final class CommandProcess {
     /** The same by a program that sets something up before. */
     static CommandRun runWithin(List<String> setup, Path home, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(setup);
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.e3fx.launcher.cli.Main"));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("E3FX_HOME", home.toString());
+        ProcessBuilder builder = builder(home, arguments).redirectErrorStream(true);
+        builder.command().addAll(0, setup);
         Process process = builder.start();
         try {
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

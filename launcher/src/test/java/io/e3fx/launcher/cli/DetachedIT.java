@@ -183,14 +183,9 @@ class DetachedIT {
     }
 
     private Process e3fx(Path output, String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.e3fx.launcher.cli.Main");
-        builder.command().addAll(List.of(arguments));
-        builder.environment().put("E3FX_HOME", home.toString());
-        return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        return CommandProcess.builder(home, arguments)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 }

@@ -56,17 +56,14 @@ class ServiceManagerIT {
         List<Integer> ports = ClusterFixture.freePorts(2);
         String client = "http://127.0.0.1:" + ports.getFirst();
         String peer = "http://127.0.0.1:" + ports.getLast();
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-jar",
-                NodeRuntime.find().nodeJar().toString(),
+        List<String> flags = List.of(
                 "--data-dir=" + folder.resolve("data"),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=default=" + peer);
+        List<String> command = NodeRuntime.find().command(List.of(), flags);
         Path log = folder.resolve("log");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());

@@ -215,14 +215,7 @@ class UpIT {
     }
 
     private ProcessBuilder builder() {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.e3fx.launcher.cli.Main",
-                "up");
-        builder.environment().put("E3FX_HOME", home.toString());
+        ProcessBuilder builder = CommandProcess.builder(home, "up");
         // Must not reach the members.
         builder.environment().put("ETCD_NAME", "other");
         return builder;

@@ -4,19 +4,13 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -25,11 +19,6 @@ public final class ClusterFixture {
 
     /** For whatever needs processes to start, on a slow and busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(90);
-
-    private static final int FIRST_PORT = 10_000;
-
-    /** So many for each of two processes that run tests at the same time. */
-    private static final int PORTS_OF_A_FORK = 11_000;
 
     private ClusterFixture() {}
 
@@ -85,22 +74,8 @@ public final class ClusterFixture {
         }
     }
 
-    /**
-     * Ports that nobody listens on now. Below those that systems give to outgoing connections, for such a connection may else
-     * take the port before its member has started; and none that tests in another process may choose, for a member that was killed
-     * must find its port free when it comes back.
-     */
-    public static List<Integer> freePorts(int count) throws IOException {
-        int first = FIRST_PORT + (Integer.getInteger("e3fx.test.fork", 1) - 1) * PORTS_OF_A_FORK;
-        Set<Integer> ports = new LinkedHashSet<>();
-        while (ports.size() < count) {
-            int port = first + ThreadLocalRandom.current().nextInt(PORTS_OF_A_FORK);
-            try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                ports.add(probe.getLocalPort());
-            } catch (BindException _) {
-                // Somebody has it: another one will do.
-            }
-        }
-        return List.copyOf(ports);
+    /** This many {@link FreePorts}. */
+    public static List<Integer> freePorts(int count) {
+        return Stream.generate(FreePorts::next).limit(count).toList();
     }
 }

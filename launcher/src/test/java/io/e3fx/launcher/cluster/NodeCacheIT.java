@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +29,7 @@ final class NodeCacheIT {
     void aNodeStartsFromTheCacheUnlessTheJarsHaveChanged() throws Exception {
         NodeRuntime runtime = copyOfTheJars();
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
+        Path outdated = Files.createFile(runtime.nodeLib().resolve("node-0123456789abcdef.aot"));
 
         NodeRuntime cached = NodeCache.make(runtime, scratch);
 
@@ -38,6 +38,7 @@ final class NodeCacheIT {
                 .isEqualTo(NodeCache.file(runtime.nodeLib(), runtime.javaHome()))
                 .exists();
         assertThat(runtime.nodeLib()).isDirectoryNotContaining("glob:**.config");
+        assertThat(outdated).doesNotExist();
         assertThat(versions(cached, "-XX:AOTMode=on", "-Xlog:class+load"))
                 .contains("etcd Version:")
                 .containsPattern("io\\.e3fx\\.node\\.Main source: shared objects file");
@@ -76,8 +77,7 @@ final class NodeCacheIT {
 
     /** What a node says of itself, and with these flags the JVM of what it does. */
     private static String versions(NodeRuntime runtime, String... flags) throws Exception {
-        List<String> command = new ArrayList<>(runtime.command(List.of("--version")));
-        command.addAll(1, List.of(flags));
+        List<String> command = runtime.command(List.of(flags), List.of("--version"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(printed).isZero();

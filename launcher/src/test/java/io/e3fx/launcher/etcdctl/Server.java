@@ -110,19 +110,7 @@ final class Server implements AutoCloseable {
 
     /** Ours; it is ready. */
     static Server e3fx(Path folder, int size, Security security) throws Exception {
-        NodeRuntime runtime = NodeRuntime.find();
-        return ready(new Server(
-                List.of(
-                        runtime.javaHome().resolve("bin").resolve("java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-jar",
-                        runtime.nodeJar().toString()),
-                folder,
-                size,
-                security));
+        return ready(new Server(NodeRuntime.find().command(List.of(), List.of()), folder, size, security));
     }
 
     /** The variables that etcdctl needs to find the members and to be let in. */

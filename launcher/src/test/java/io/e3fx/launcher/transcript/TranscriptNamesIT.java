@@ -79,15 +79,7 @@ class TranscriptNamesIT {
         int clientPort = ClusterFixture.freePorts(1).getFirst();
         String peer = "http://" + address + ":2380";
         String client = "http://127.0.0.1:" + clientPort;
-        NodeRuntime runtime = NodeRuntime.find();
-        List<String> command = List.of(
-                runtime.javaHome().resolve("bin").resolve("java").toString(),
-                "-Djdk.net.hosts.file=" + hosts,
-                "-Xmx256m",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-jar",
-                runtime.nodeJar().toString(),
+        List<String> flags = List.of(
                 "-name",
                 name,
                 "-data-dir=" + folder.resolve(name),
@@ -103,6 +95,7 @@ class TranscriptNamesIT {
                 "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380",
                 "-initial-cluster-state",
                 "new");
+        List<String> command = NodeRuntime.find().command(List.of("-Djdk.net.hosts.file=" + hosts), flags);
         members.add(new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile())

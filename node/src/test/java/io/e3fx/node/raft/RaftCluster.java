@@ -2,6 +2,7 @@ package io.e3fx.node.raft;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.e3fx.node.FreePorts;
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.Founders;
@@ -32,9 +33,7 @@ import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
 import io.e3fx.node.v2.KeyPath;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +105,9 @@ public final class RaftCluster implements AutoCloseable {
     /** The faults of members' calls, from their next start on. */
     final Map<MemberId, Faults> faults = new ConcurrentHashMap<>();
 
+    /** The heartbeat interval of members, from their next start on. */
+    Duration heartbeat = Duration.ofMillis(50);
+
     /** The shortest election timeout of members, from their next start on. */
     Duration election = Duration.ofMillis(300);
 
@@ -119,14 +121,8 @@ public final class RaftCluster implements AutoCloseable {
         this.folder = folder;
         this.snapshotEntries = snapshotEntries;
         TreeMap<String, List<MemberUrl>> peerUrls = new TreeMap<>();
-        List<ServerSocket> reserved = new ArrayList<>();
         for (int i = 1; i <= members; i++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            reserved.add(socket);
-            peerUrls.put("m" + i, List.of(url(socket.getLocalPort())));
-        }
-        for (ServerSocket socket : reserved) {
-            socket.close();
+            peerUrls.put("m" + i, List.of(freeUrl()));
         }
         this.founders = new Founders("test", peerUrls);
         this.founding = founders.membership();
@@ -156,14 +152,8 @@ public final class RaftCluster implements AutoCloseable {
         return network;
     }
 
-    public static MemberUrl freeUrl() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return url(socket.getLocalPort());
-        }
-    }
-
-    private static MemberUrl url(int port) {
-        return new MemberUrl("http://127.0.0.1:" + port);
+    public static MemberUrl freeUrl() {
+        return new MemberUrl("http://127.0.0.1:" + FreePorts.next());
     }
 
     /** Adds a member that is not started. */
@@ -261,7 +251,7 @@ public final class RaftCluster implements AutoCloseable {
                         folder.resolve(id.text()).resolve("peers"),
                         snapshotEntries,
                         2),
-                new RaftSettings.Timing(Duration.ofMillis(50), election),
+                new RaftSettings.Timing(heartbeat, election),
                 new Heap(1 << 30));
         if (initial.isPresent()) {
             initial.get().restore(settings);

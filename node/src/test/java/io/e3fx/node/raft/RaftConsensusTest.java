@@ -88,15 +88,16 @@ class RaftConsensusTest {
     @Test
     void aFollowerIsToldOfACommitWithoutWaitingForAHeartbeat() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            cluster.heartbeat = Duration.ofSeconds(5);
+            cluster.election = Duration.ofMinutes(2);
             cluster.startAll();
             MemberId follower = cluster.follower();
-            cluster.set(follower, "/warm", "up");
             Instant begin = Instant.now();
-            for (int i = 0; i < 50; i++) {
+            for (int i = 0; i < 20; i++) {
                 cluster.set(follower, "/k" + i, "x");
             }
-            // With the heartbeats of 50 ms alone it would be 2.5 s.
-            assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofSeconds(2));
+            // If each write waited for a heartbeat, it would take 20 of them.
+            assertThat(Duration.between(begin, Instant.now())).isLessThan(cluster.heartbeat.multipliedBy(5));
         }
     }
 

@@ -1,0 +1,38 @@
+package io.e3fx.app;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Ports for servers that bind later or restart. They lie below the ephemeral range, and each test JVM has its own
+ * range, so neither an outgoing connection nor a parallel test takes one in the meantime.
+ */
+public final class FreePorts {
+    private static final int PER_FORK = 3_000;
+    private static final int FIRST =
+            23_000 + (Integer.parseInt(System.getProperty("e3fx.test.fork", "1")) - 1) * PER_FORK;
+
+    /** Leaves space for members that are added next to a port. Coprime to {@link #PER_FORK}. */
+    private static final int STEP = 101;
+
+    private static final AtomicInteger LAST =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PER_FORK));
+
+    private FreePorts() {}
+
+    /** A port that is free and was not returned recently. */
+    public static int next() {
+        for (int attempt = 0; attempt < PER_FORK; attempt++) {
+            int port = FIRST + LAST.updateAndGet(last -> (last + STEP) % PER_FORK);
+            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return port;
+            } catch (IOException _) {
+                // In use.
+            }
+        }
+        throw new IllegalStateException("no free port from " + FIRST);
+    }
+}

@@ -20,6 +20,7 @@
     <module>icons</module>
     <module>node/messages</module>
     <module>node</module>
+    <module>.ci/lint</module>
     <module>launcher</module>
     <module>app</module>
     <module>packaging</module>
@@ -58,11 +59,16 @@
 
     <!-- Where the packaged node and its libraries are; the tests of later modules start processes from it. -->
     <e3fx.node.lib>${maven.multiModuleProjectDirectory}/node/target/lib</e3fx.node.lib>
+    <lint.skip>false</lint.skip>
     <test.argLine/>
+    <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
+    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
+    <!-- JVMs that run test classes in parallel; most tests wait. At most 3: see FreePorts. -->
+    <test.forks>3</test.forks>
+    <!-- An order that starts the slowest classes early. -->
+    <it.runOrder>alphabetical</it.runOrder>
     <!-- Tags of process tests: which are run (all where empty), and which are not. -->
     <it.groups/>
-    <!-- 2 is faster, but keeps two cores so busy that members miss their deadlines. -->
-    <it.forks>1</it.forks>
     <it.excludedGroups>clients,long</it.excludedGroups>
   </properties>
 
@@ -145,48 +151,19 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
-            <!-- Forked, so that the compiler of the chosen JDK gets the checker's flags even where Maven runs on an older one. -->
+            <!-- Forked, because Maven may run on an older JDK. Error Prone runs in the module .ci/lint. -->
             <fork>true</fork>
+            <meminitial>768m</meminitial>
+            <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-              <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+              <!-- javac ends before the optimizing JIT compiler pays off. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <!-- Tests keep the compiler's own warnings; null-marking ends at the product's code. -->
-                <annotationProcessorPaths combine.self="override"/>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-                  <arg>-Werror</arg>
-                  <arg>-proc:none</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -195,7 +172,8 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.argLine}</argLine>
+            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs} ${test.argLine}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
             </systemPropertyVariables>
@@ -210,12 +188,11 @@
             <groups>${it.groups}</groups>
             <excludedGroups>${it.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.argLine}</argLine>
-            <forkCount>${it.forks}</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs} ${test.argLine}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <runOrder>${it.runOrder}</runOrder>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
-              <e3fx.test.fork>${surefire.forkNumber}</e3fx.test.fork>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -302,6 +279,11 @@
     <profile>
       <!-- Measurements instead of tests: docs/performance.md. -->
       <id>bench</id>
+      <properties>
+        <lint.skip>true</lint.skip>
+        <test.jvmArgs/>
+        <test.forks>1</test.forks>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -342,6 +324,7 @@
     <profile>
       <!-- Instead of the other tests: those that need a display (drag and drop); run it under xvfb-run -a. -->
       <id>display</id>
+      <properties><test.forks>1</test.forks></properties>
       <build>
         <plugins>
           <plugin>
@@ -360,6 +343,7 @@
     <profile>
       <!-- Instead of the tests: pictures of every page into app/target/pictures; needs a display of 2880 x 1800, see docs/CONTRIBUTING.md. -->
       <id>pictures</id>
+      <properties><test.forks>1</test.forks></properties>
       <build>
         <plugins>
           <plugin>

@@ -7,6 +7,7 @@
 
   <properties>
     <test.argLine>-Dglass.platform=Headless -Dprism.order=sw</test.argLine>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -5,6 +5,10 @@
   <artifactId>messages</artifactId>
   <name>e3fx messages</name>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -26,10 +30,9 @@
         <configuration>
           <!-- Everything here is made by protoc: checks that nobody can heed are off. -->
           <showWarnings>false</showWarnings>
-          <annotationProcessorPaths combine.self="override"/>
           <compilerArgs combine.self="override">
             <arg>-Xlint:none</arg>
-            <arg>-proc:none</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
         </configuration>
       </plugin>

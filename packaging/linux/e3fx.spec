@@ -9,6 +9,8 @@ Requires: libgtk-3.so.0()(64bit) libGL.so.1()(64bit) libXtst.so.6()(64bit) libXx
 # Files stay as they are, with their times: the cache of the JVM needs that.
 %global __os_install_post %{nil}
 %global _build_id_links none
+# The default, level 9, is much slower and hardly smaller.
+%global _binary_payload w6.gzdio
 
 %description
 It browses and edits the keys of any cluster, and runs members that speak etcd's APIs on this machine.

@@ -73,4 +73,9 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- These tests keep three members busy each. -->
+    <profile><id>long</id><properties><test.forks>2</test.forks></properties></profile>
+  </profiles>
 </project>

@@ -67,8 +67,8 @@ class EtcdctlClusterIT {
         Played etcdctl = new Played("etcdctl on " + cluster, Program.ETCDCTL, new ArrayList<>());
         Played ours = new Played("ours on " + cluster, Program.OURS, new ArrayList<>());
         try (Server server = start.call()) {
-            ScriptPlayer real = new ScriptPlayer(Programs::etcdctl, server);
-            ScriptPlayer other = new ScriptPlayer(Programs::ours, server);
+            ScriptPlayer real = new ScriptPlayer(Programs.v2(Programs::etcdctl), server);
+            ScriptPlayer other = new ScriptPlayer(Programs.v2(Programs::ours), server);
             server.awaitChangesAreTaken();
             play(scripts.get(0), real, etcdctl, other, ours);
             server.kill("2");

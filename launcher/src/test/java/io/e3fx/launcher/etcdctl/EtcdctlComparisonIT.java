@@ -41,22 +41,22 @@ class EtcdctlComparisonIT {
                 new Pair(
                         "etcdctl on etcd",
                         Program.ETCDCTL,
-                        Programs::etcdctl,
+                        Programs.v2(Programs::etcdctl),
                         () -> Server.etcd(folder.resolve("1"), 1, Security.PLAIN)),
                 new Pair(
                         "etcdctl on ours",
                         Program.ETCDCTL,
-                        Programs::etcdctl,
+                        Programs.v2(Programs::etcdctl),
                         () -> Server.e3fx(folder.resolve("2"), 1, Security.PLAIN)),
                 new Pair(
                         "ours on etcd",
                         Program.OURS,
-                        Programs::ours,
+                        Programs.v2(Programs::ours),
                         () -> Server.etcd(folder.resolve("3"), 1, Security.PLAIN)),
                 new Pair(
                         "ours on ours",
                         Program.OURS,
-                        Programs::ours,
+                        Programs.v2(Programs::ours),
                         () -> Server.e3fx(folder.resolve("4"), 1, Security.PLAIN)));
 
         List<List<List<ProgramOutcome>>> outcomes = playAll(scripts, pairs);

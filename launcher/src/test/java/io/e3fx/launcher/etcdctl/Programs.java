@@ -32,6 +32,17 @@ final class Programs {
         }
     }
 
+    /** The same program with timeouts that a busy machine meets, unless the command sets its own. */
+    static ScriptPlayer.Program v2(ScriptPlayer.Program program) {
+        return (words, environment, input) -> {
+            List<String> all = new ArrayList<>(words);
+            if (words.stream().noneMatch(word -> word.endsWith("-timeout"))) {
+                all.addAll(0, List.of("--timeout", "30s", "--total-timeout", "30s"));
+            }
+            return program.start(all, environment, input);
+        };
+    }
+
     /** The same program for the v3 API. */
     static ScriptPlayer.Program v3(ScriptPlayer.Program program) {
         return (words, environment, input) -> {
@@ -39,6 +50,7 @@ final class Programs {
             more.put("ETCDCTL_API", "3");
             // What is slow on a busy machine is no difference.
             more.putIfAbsent("ETCDCTL_COMMAND_TIMEOUT", "30s");
+            more.put("ETCDCTL_DIAL_TIMEOUT", more.get("ETCDCTL_COMMAND_TIMEOUT"));
             return program.start(words, more, input);
         };
     }

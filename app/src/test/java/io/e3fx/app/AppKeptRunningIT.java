@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import atlantafx.base.controls.Notification;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.ClusterControl;
@@ -43,6 +42,7 @@ class AppKeptRunningIT {
 
     private static KnownCluster known;
     private Wiring wiring;
+    private ToastLog toasts;
 
     /** An application starts them, has them go on, and ends. */
     @BeforeAll
@@ -69,6 +69,7 @@ class AppKeptRunningIT {
     void start(Stage stage) {
         wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
         wiring.window().show();
+        toasts = new ToastLog();
     }
 
     @Test
@@ -77,7 +78,7 @@ class AppKeptRunningIT {
         List<Long> pids = pids();
         assertThat(pids).hasSize(3);
         driver.await("the cluster is shown", START, driver::hasWorkspace);
-        driver.await("it is said", () -> isSaid(robot, "left running"));
+        driver.await("it is said", () -> toasts.contains("left running"));
         driver.await("live", START, () -> driver.shows("Live"));
         assertThat(pids()).isEqualTo(pids);
         CheckMenuItem keep = keep(robot);
@@ -90,12 +91,6 @@ class AppKeptRunningIT {
 
         assertThat(pids).noneMatch(pid -> ProcessHandle.of(pid).isPresent());
         assertThat(known.look().keeping()).isEqualTo(ClusterStatus.Keeping.NONE);
-    }
-
-    private static boolean isSaid(FxRobot robot, String part) {
-        return robot.lookup((Notification toast) -> toast.getMessage().contains(part))
-                .tryQuery()
-                .isPresent();
     }
 
     private static List<Long> pids() throws Exception {

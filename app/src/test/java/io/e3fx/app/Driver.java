@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import atlantafx.base.controls.Notification;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.shell.Workspace;
@@ -40,6 +39,7 @@ final class Driver {
 
     private final FxRobot robot;
     private final Wiring wiring;
+    private final ToastLog toasts = FxExtension.onFx(ToastLog::new);
     private final HttpClient http = HttpClient.newHttpClient();
 
     Driver(FxRobot robot, Wiring wiring) {
@@ -104,12 +104,9 @@ final class Driver {
                 .isPresent();
     }
 
-    /** Whether a toast contains this text. A toast is not a label, so {@link #showsPartly} does not find it. */
+    /** Whether a toast has contained this text since this driver was created. */
     boolean showsToast(String text) {
-        return robot.lookup((Node node) ->
-                        node instanceof Notification toast && toast.getMessage().contains(text) && isShown(node))
-                .tryQuery()
-                .isPresent();
+        return toasts.contains(text);
     }
 
     /** What shows this text: a line of the tree, or any label. */

@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import atlantafx.base.controls.Notification;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.shell.Settings;
@@ -64,7 +63,7 @@ class LocalCardsIT {
 
         choose("etcd1", "Remove\u2026");
         driver.click("#dialog-action");
-        driver.await("why not is said", () -> isSaid("etcd1 is the last member"));
+        driver.await("why not is said", () -> driver.showsToast("etcd1 is the last member"));
         driver.click("#add-member");
         driver.click("#dialog-action");
         driver.await("it has joined", START, () -> driver.count(".member-card.follower") == 1);
@@ -127,13 +126,6 @@ class LocalCardsIT {
     private String log() {
         return FxExtension.onFx(() -> String.valueOf(
                 driver.robot().lookup("#log").query().queryAccessibleAttribute(AccessibleAttribute.TEXT)));
-    }
-
-    private boolean isSaid(String part) {
-        return driver.robot()
-                .lookup((Notification toast) -> toast.getMessage().contains(part))
-                .tryQuery()
-                .isPresent();
     }
 
     private void startBesideIt() {

@@ -1,0 +1,34 @@
+package io.e3fx.app;
+
+import atlantafx.base.controls.Notification;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javafx.collections.ObservableList;
+import javafx.scene.Node;
+import javafx.scene.layout.Pane;
+import javafx.stage.Window;
+
+/** Records toasts. They disappear after 3 s, so a test that polls for one on a busy machine can miss it. */
+final class ToastLog {
+    private final Set<String> messages = ConcurrentHashMap.newKeySet();
+
+    /** Starts with the windows that are open now. To be called on the FX thread. */
+    ToastLog() {
+        for (Window window : Window.getWindows()) {
+            if (window.getScene().lookup(".toasts") instanceof Pane pane) {
+                ObservableList<Node> toasts = pane.getChildren();
+                toasts.subscribe(() -> record(toasts));
+                record(toasts);
+            }
+        }
+    }
+
+    boolean contains(String text) {
+        return messages.stream().anyMatch(message -> message.contains(text));
+    }
+
+    private void record(List<Node> toasts) {
+        toasts.forEach(toast -> messages.add(((Notification) toast).getMessage()));
+    }
+}

@@ -17,6 +17,10 @@ public final class CuttableProxy implements AutoCloseable {
 
     private final ServerSocket front;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> blackholed = ConcurrentHashMap.newKeySet();
+    private BooleanSupplier releasesResponses = () -> true;
+    private int requestReads;
+    private int responseReads;
     private volatile int serverPort;
     private volatile boolean isCut;
     private volatile BooleanSupplier dropsResponse = () -> false;
@@ -49,6 +53,26 @@ public final class CuttableProxy implements AutoCloseable {
     /** Closes a connection instead of forwarding response bytes while the condition holds. */
     public void dropResponseIf(BooleanSupplier condition) {
         dropsResponse = condition;
+    }
+
+    /** Discards all further bytes of the open connections without closing them, as a firewall does. */
+    void blackhole() {
+        blackholed.addAll(open);
+    }
+
+    /** Delays the member's bytes until the condition holds. It is checked when the client sends something. */
+    synchronized void holdResponsesUntil(BooleanSupplier condition) {
+        releasesResponses = condition;
+    }
+
+    /** The number of reads from clients so far. */
+    synchronized int requestReads() {
+        return requestReads;
+    }
+
+    /** The number of reads from the member so far. */
+    synchronized int responseReads() {
+        return responseReads;
     }
 
     /** Takes connections again. */
@@ -91,13 +115,28 @@ public final class CuttableProxy implements AutoCloseable {
                 if (isResponse && dropsResponse.getAsBoolean()) {
                     return;
                 }
-                out.write(buffer, 0, count);
+                countAndHold(isResponse);
+                if (!blackholed.contains(from)) {
+                    out.write(buffer, 0, count);
+                }
             }
-        } catch (IOException _) {
+        } catch (IOException | InterruptedException _) {
             // One of the two has left.
         } finally {
             open.remove(from);
             open.remove(to);
+        }
+    }
+
+    private synchronized void countAndHold(boolean isResponse) throws InterruptedException {
+        if (isResponse) {
+            responseReads++;
+            while (!releasesResponses.getAsBoolean()) {
+                wait();
+            }
+        } else {
+            requestReads++;
+            notifyAll();
         }
     }
 

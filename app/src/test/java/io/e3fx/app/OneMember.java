@@ -63,8 +63,10 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** The real etcd as it is today: with the v3 API alone. */
-    public static OneMember ofEtcdWithoutV2(Path folder) throws IOException {
-        return new OneMember(List.of("etcd", "--enable-v2=false"), folder, 0);
+    public static OneMember ofEtcdWithoutV2(Path folder, String... flags) throws IOException {
+        List<String> program = new ArrayList<>(List.of("etcd", "--enable-v2=false"));
+        program.addAll(List.of(flags));
+        return new OneMember(program, folder, 0);
     }
 
     /** The same that wants certificates of its clients, as that of a Kubernetes cluster does. */

@@ -7,7 +7,9 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,6 +128,39 @@ abstract class SecuredScenarios {
 
     @Test
     void aUserSeesTheDirectoryThatItsRoleGrants() throws Exception {
+        startWithUserTeam();
+        showDialog();
+        enter("#connect-user", "team");
+        enter("#connect-password", "s3cret");
+        driver.press(KeyCode.ENTER);
+        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.reveal("/team/greeting");
+        driver.await("the value", () -> driver.value().equals("hello"));
+        assertThat(driver.isInTree("/other")).isFalse();
+        edit("bye");
+        driver.await("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
+    }
+
+    @Test
+    void aRejectedPasswordIsAskedForAndTheTabSignsInAgain() throws Exception {
+        startWithUserTeam();
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url()))
+                .with(ApiVersion.V3)
+                .as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.await("the banner", () -> driver.showsPartly("Not signed in"));
+        assertThat(driver.showsPartly("Connection lost")).isFalse();
+
+        driver.click("Sign in…");
+        driver.await("the dialog", () -> driver.hasFocus("#accounts-password"));
+        driver.type("s3cret");
+        driver.click("#dialog-action");
+
+        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("its keys", () -> driver.isInTree("/team"));
+    }
+
+    private void startWithUserTeam() throws Exception {
         start(Optional.empty());
         put("/team/greeting", "hello");
         put("/other/secret", "hidden");
@@ -140,16 +175,6 @@ abstract class SecuredScenarios {
             ask("auth/user/grant", "{\"user\":\"%s\",\"role\":\"%s\"}".formatted(user, user));
         }
         ask("auth/enable", "{}");
-        showDialog();
-        enter("#connect-user", "team");
-        enter("#connect-password", "s3cret");
-        driver.press(KeyCode.ENTER);
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
-        driver.reveal("/team/greeting");
-        driver.await("the value", () -> driver.value().equals("hello"));
-        assertThat(driver.isInTree("/other")).isFalse();
-        edit("bye");
-        driver.await("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
     }
 
     @Test

@@ -83,7 +83,9 @@ final class AccountDialog extends RequestDialog {
         switch (kind) {
             case ENABLE, SET_PASSWORD -> addPassword(true);
             case SIGN_IN -> {
-                name.setText(chosen.user().map(User::name).orElse(""));
+                boolean isRejected = page.cluster().statusProperty().get().needsLogin();
+                Optional<String> rejected = chosen.asking().filter(_ -> isRejected);
+                name.setText(rejected.or(() -> chosen.user().map(User::name)).orElse(""));
                 add("accounts.name.user", name);
                 addPassword(false);
             }
@@ -154,7 +156,12 @@ final class AccountDialog extends RequestDialog {
                                 .map(one ->
                                         AccountsView.words(one, page.context().texts()))
                                 .orElse(""));
-            case DISABLE, SIGN_IN, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
+            case SIGN_IN ->
+                page.text(
+                        page.cluster().statusProperty().get().needsLogin()
+                                ? "problem.login"
+                                : "accounts.SIGN_IN.sentence");
+            case DISABLE, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
             case ADD_USER, SET_ROLES, ADD_ROLE, ALLOW -> "";
         };
     }

@@ -53,6 +53,11 @@ public final class AccountsTool implements Tool {
         subscriptions.close();
     }
 
+    /** Asks for a user name and password, without the pane. */
+    public static void signIn(Page page) {
+        new AccountsTool(page).ask(Action.SIGN_IN);
+    }
+
     private void ask(Action action) {
         AccountSelection chosen = model.chosenProperty().get();
         Runnable dialog = () -> new AccountDialog(page, action, model, form -> done(action, chosen, form)).show();
@@ -66,7 +71,9 @@ public final class AccountsTool implements Tool {
     private void done(Action action, AccountSelection chosen, AccountForm form) {
         String name = form.name().isEmpty() ? action.about(chosen) : form.name();
         boolean isOwnPassword = action == Action.SET_PASSWORD && chosen.asking().equals(Optional.of(name));
-        if (action == Action.SIGN_IN) {
+        if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
+            page.host().showAgain(as(page, form.credentials(), chosen), AppCommand.REFRESH);
+        } else if (action == Action.SIGN_IN) {
             page.host().open(as(page, form.credentials(), chosen));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // What the page has asked as before is refused from now on.

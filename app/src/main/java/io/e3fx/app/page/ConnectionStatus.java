@@ -34,6 +34,11 @@ public record ConnectionStatus(
         return problem.filter(Problem.OtherCluster.class::isInstance).isPresent();
     }
 
+    /** Whether the cluster requires a user, or has rejected the password. */
+    public boolean needsLogin() {
+        return problem.filter(Problem::needsLogin).isPresent();
+    }
+
     /** The status after this update. */
     public ConnectionStatus after(WatchUpdate update) {
         return switch (update) {

@@ -59,7 +59,8 @@ final class AdvertisedUrls {
             try {
                 Endpoint reachable = access.addresses().reachable(url, endpoint);
                 if (access.mayAsk(reachable)) {
-                    client.via(reachable).members();
+                    // A learner serves Status, but not MemberList.
+                    client.via(reachable).stats();
                     return Optional.empty();
                 }
             } catch (EtcdException | IllegalArgumentException _) {

@@ -47,7 +47,7 @@ public record ClusterAccess(
     public static final String ROOT = "/";
 
     /** Files for TLS, and what was read from them. */
-    public record Tls(TlsFiles files, SSLContext context) {
+    public record Tls(TlsFiles files, SSLContext context, Optional<String> commonName) {
 
         /**
          * Reads the files; waits for the disk.
@@ -56,7 +56,7 @@ public record ClusterAccess(
          * @throws IOException with the path in its message
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
-            return new Tls(files, files.context(password));
+            return new Tls(files, files.context(password), files.commonName(password));
         }
     }
 
@@ -196,7 +196,10 @@ public record ClusterAccess(
         if (credentials.isPresent()) {
             options = options.withCredentials(credentials.get());
         }
-        return tls.isPresent() ? options.withTls(tls.get().context()) : options;
+        return tls.isPresent()
+                ? options.withTls(tls.get().context())
+                        .withCertificateUser(tls.get().commonName())
+                : options;
     }
 
     /** The write rule's first state; keys of the v2 API are never those of Kubernetes. */

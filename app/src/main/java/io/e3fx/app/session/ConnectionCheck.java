@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -138,9 +139,28 @@ public final class ConnectionCheck {
             passed(CheckStep.VERSION, "etcd " + version);
             return Optional.of(version);
         } catch (EtcdException failure) {
-            failed(CheckStep.VERSION, versionFinding(failure));
+            Optional<String> version = isSilence(failure) ? Optional.empty() : grpcVersion();
+            version.ifPresentOrElse(
+                    found -> passed(CheckStep.VERSION, ("etcd " + found).strip()),
+                    () -> failed(CheckStep.VERSION, versionFinding(failure)));
+            return version;
+        }
+    }
+
+    /** For a port that serves only gRPC. The version is empty if only root may read it. */
+    private Optional<String> grpcVersion() throws InterruptedException {
+        try (V3Client client = new V3Client(List.of(endpoint), access.options().withLimits(limits()))) {
+            return Optional.of(client.maintenance().status(endpoint).version());
+        } catch (RefusedException e) {
+            return e.error().is(ErrorCode.UNAUTHORIZED) ? Optional.of("") : Optional.empty();
+        } catch (EtcdException _) {
             return Optional.empty();
         }
+    }
+
+    private static boolean isSilence(EtcdException failure) {
+        return failure instanceof UnavailableException unavailable
+                && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
     }
 
     /** A server that wants TLS cuts a plain connection, or says so with status 400 in plain words. */
@@ -148,8 +168,7 @@ public final class ConnectionCheck {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
         }
-        if (failure instanceof UnavailableException unavailable
-                && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT) {
+        if (isSilence(failure)) {
             return new ConnectionFinding.Silent(endpoint.authority());
         }
         return failure instanceof UnavailableException

@@ -81,7 +81,9 @@ public final class ConnectionWriteRule implements WriteRule {
         try {
             return FirstChild.of(client.get(), REGISTRY).isPresent();
         } catch (RefusedException refused) {
-            if (refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
+            boolean isForbidden = refused.error().is(ErrorCode.UNAUTHORIZED)
+                    && !refused.error().needsLogin();
+            if (isForbidden || refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
                 return false;
             }
             throw refused;

@@ -34,8 +34,10 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
     private final ClusterClient client;
     private final ClusterAccess access;
     private final ClusterIdentity cluster;
+    private final Runnable permissionsChanged;
 
-    EtcdKeys(ClusterClient client, ClusterAccess access, ClusterIdentity cluster) {
+    EtcdKeys(ClusterClient client, ClusterAccess access, ClusterIdentity cluster, Runnable permissionsChanged) {
+        this.permissionsChanged = permissionsChanged;
         this.client = client;
         this.access = access;
         this.cluster = cluster;
@@ -58,8 +60,16 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
 
     @Override
     public ReadResult list(String directory, Listing listing) {
-        String asked = directory.equals(access.start()) ? access.startToAsk() : directory;
-        return read(() -> client.list(asked, listing));
+        if (!directory.equals(access.start())) {
+            return read(() -> client.list(directory, listing));
+        }
+        // Every refresh lists the top directory.
+        return read(() -> {
+            if (client.refreshPermissions()) {
+                permissionsChanged.run();
+            }
+            return client.list(access.startToAsk(), listing);
+        });
     }
 
     @Override

@@ -111,6 +111,10 @@ final class MemberPoll implements Runnable {
             lastEndpoint = reply.endpoint();
         } catch (EtcdException failure) {
             problem = Optional.of(Problem.of(failure));
+            if (problem.get().needsLogin()) {
+                // Nothing can be learned about the members, so they are not shown as down.
+                known = List.of();
+            }
         }
         List<Future<MemberView>> answers = new ArrayList<>();
         for (Member member : known) {

@@ -59,6 +59,11 @@ public sealed interface Problem {
         return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? new OtherCluster(details) : new Unreachable(details);
     }
 
+    /** Whether the cluster requires a user, or has rejected the password. */
+    default boolean needsLogin() {
+        return this instanceof Refused(EtcdError error) && error.needsLogin();
+    }
+
     /** Whether the same request may soon succeed. */
     default boolean mayPass() {
         return this instanceof Unreachable || this instanceof NoQuorum;

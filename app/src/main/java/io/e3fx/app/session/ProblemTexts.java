@@ -52,7 +52,7 @@ public final class ProblemTexts implements Function<Problem, String> {
             case ErrorCode.ROOT_READ_ONLY -> texts.get("problem.107");
             case ErrorCode.DIRECTORY_NOT_EMPTY -> texts.get("problem.108", cause);
             case ErrorCode.READ_ONLY -> texts.get("problem.readOnly");
-            case ErrorCode.UNAUTHORIZED -> texts.get("problem.110");
+            case ErrorCode.UNAUTHORIZED -> texts.get(error.needsLogin() ? "problem.login" : "problem.110");
             default -> texts.get("problem.refused", error.toString());
         };
     }

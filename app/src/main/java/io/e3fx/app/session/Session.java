@@ -77,8 +77,8 @@ public final class Session implements AutoCloseable {
                         access.anyCluster().withWriting(writeRule).withListener(actions));
         this.executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("session-", 0).factory());
-        this.keys = new EtcdKeys(client, access, cluster);
         this.watch = new WatchLoop(client, access.startToAsk(), feed, clock);
+        this.keys = new EtcdKeys(client, access, cluster, watch::restart);
         this.poll = new MemberPoll(pollClient, access, executor, clock, members, this::use);
     }
 

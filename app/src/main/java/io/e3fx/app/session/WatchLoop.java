@@ -31,6 +31,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private final InstantSource clock;
     private volatile @Nullable WatchStream current;
     private volatile Optional<Problem> reasonToLeave = Optional.empty();
+    private volatile boolean isLeaderless;
     private volatile boolean closed;
     private long nextIndex;
     private boolean isLive;
@@ -80,6 +81,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
      * @param standings of the members at the addresses that may be asked
      */
     void follow(Map<Endpoint, Standing> standings) {
+        isLeaderless = standings.containsValue(Standing.LEADERLESS);
         WatchStream stream = current;
         if (stream == null) {
             return;
@@ -104,7 +106,11 @@ final class WatchLoop implements Runnable, AutoCloseable {
         try {
             return watch(client.via(client.confirm().endpoint()));
         } catch (EtcdException failure) {
-            return Problem.of(failure);
+            // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
+            Problem problem = Problem.of(failure);
+            return isLeaderless && problem instanceof Problem.Unreachable
+                    ? new Problem.NoQuorum(problem.details())
+                    : problem;
         } finally {
             current = null;
         }

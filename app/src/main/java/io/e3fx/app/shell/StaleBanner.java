@@ -23,6 +23,7 @@ final class StaleBanner {
     private final Button start;
     private final Button retry;
     private final Button showOther;
+    private final Button signIn;
 
     /**
      * A banner that is hidden.
@@ -30,13 +31,15 @@ final class StaleBanner {
      * @param members starts the cluster if it was stopped here
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
+     * @param signIn asks for a user name and password
      */
-    StaleBanner(MemberActions members, Runnable reconnect, Runnable showOther, PageContext context) {
+    StaleBanner(MemberActions members, Runnable reconnect, Runnable showOther, Runnable signIn, PageContext context) {
         this.members = members;
         this.context = context;
         this.start = small(Icon.START, "stale.start", members::startAll);
         this.retry = small(Icon.RESTART, "stale.retry", reconnect);
         this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
+        this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
     }
 
     Banner banner() {
@@ -54,6 +57,8 @@ final class StaleBanner {
         String sentence = problem.map(context.sentences()).orElse("");
         if (members.isStopped()) {
             say("stale.stopped", isOther ? sentence : "", start);
+        } else if (now.needsLogin()) {
+            say("stale.login", sentence, signIn);
         } else if (isOther) {
             say("stale.other", sentence, showOther);
         } else {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.editor.DetailsView;
 import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.editor.TtlPane;
@@ -67,7 +68,12 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks());
-        stale = new StaleBanner(cluster.memberActions(), cluster.session()::reconnect, host::showOtherCluster, context);
+        stale = new StaleBanner(
+                cluster.memberActions(),
+                cluster.session()::reconnect,
+                host::showOtherCluster,
+                () -> AccountsTool.signIn(page),
+                context);
         ApiVersion api = cluster.session().access().api();
         treePane = new TreePane(cluster.keys(), api, commands::run, keyCommands::find, operations, context);
         context.background().run(cluster.session()::servesOtherApi, treePane::showApis);

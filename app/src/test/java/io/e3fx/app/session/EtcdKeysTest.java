@@ -33,7 +33,9 @@ class EtcdKeysTest {
     void whoMayNotReadIsNotAskedForAPassword() throws IOException {
         String refusal =
                 "{\"errorCode\":110,\"message\":\"The request requires user authentication\",\"cause\":\"Insufficient credentials\"}";
-        assertThat(sentence(read("/a", refusal))).startsWith("Not allowed").doesNotContain("password");
+        assertThat(sentence(read("/a", refusal)))
+                .startsWith("Permission denied")
+                .doesNotContain("password");
     }
 
     @Test
@@ -72,7 +74,8 @@ class EtcdKeysTest {
         Endpoint endpoint =
                 Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
         try (V2Client client = new V2Client(List.of(endpoint))) {
-            return question.apply(new EtcdKeys(client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/")));
+            return question.apply(
+                    new EtcdKeys(client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/"), () -> {}));
         } finally {
             server.stop(0);
         }

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param connectTimeout for one connection to one endpoint
  * @param answerTimeout until the head of an answer is there. A cluster without quorum answers after 7 s with etcd's
  *     default timeouts; less would hide that answer
- * @param idleTimeout between two pieces of one body; the body of a watch may be silent for ever
+ * @param idleTimeout between two pieces of one body; a watch may be silent for as long as its server responds to pings
  * @param maxReplyBytes a longer body counts as no answer
  * @param maxEventBytes one line of a watch; a value of 10 MiB, before and after, in JSON's longest spelling
  * @param maxTargetBytes path and query of a request; members cut the connection somewhat above 4 KB

@@ -11,6 +11,7 @@ import javax.net.ssl.SSLContext;
  * @param credentials the user; absent: a guest
  * @param tls the trusted certificates and the client's own, for https ({@link TlsFiles#context()}); absent: those that Java
  *     trusts, and none of its own
+ * @param certificateUser the common name of the client certificate, which the v3 API takes as the user without credentials
  * @param listener hears of each request and its end
  * @param cluster the only cluster that may answer; absent: any
  * @param writing whether something may be changed
@@ -20,6 +21,7 @@ public record ClientOptions(
         ClientLimits limits,
         Optional<Credentials> credentials,
         Optional<SSLContext> tls,
+        Optional<String> certificateUser,
         RequestListener listener,
         Optional<ClusterIdentity> cluster,
         WriteRule writing,
@@ -31,6 +33,7 @@ public record ClientOptions(
                 ClientLimits.defaults(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 (_, _, _) -> {},
                 Optional.empty(),
                 WriteRule.ALLOWED,
@@ -39,36 +42,44 @@ public record ClientOptions(
 
     /** The same with other limits. */
     public ClientOptions withLimits(ClientLimits other) {
-        return new ClientOptions(other, credentials, tls, listener, cluster, writing, separator);
+        return new ClientOptions(other, credentials, tls, certificateUser, listener, cluster, writing, separator);
     }
 
     /** The same, asking as this user. */
     public ClientOptions withCredentials(Credentials user) {
-        return new ClientOptions(limits, Optional.of(user), tls, listener, cluster, writing, separator);
+        return new ClientOptions(
+                limits, Optional.of(user), tls, certificateUser, listener, cluster, writing, separator);
     }
 
     /** The same with this TLS. */
     public ClientOptions withTls(SSLContext context) {
-        return new ClientOptions(limits, credentials, Optional.of(context), listener, cluster, writing, separator);
+        return new ClientOptions(
+                limits, credentials, Optional.of(context), certificateUser, listener, cluster, writing, separator);
+    }
+
+    /** The same with the common name of the client certificate. */
+    public ClientOptions withCertificateUser(Optional<String> name) {
+        return new ClientOptions(limits, credentials, tls, name, listener, cluster, writing, separator);
     }
 
     /** The same with another listener. */
     public ClientOptions withListener(RequestListener other) {
-        return new ClientOptions(limits, credentials, tls, other, cluster, writing, separator);
+        return new ClientOptions(limits, credentials, tls, certificateUser, other, cluster, writing, separator);
     }
 
     /** The same for a connection to one cluster. */
     public ClientOptions withCluster(ClusterIdentity identity) {
-        return new ClientOptions(limits, credentials, tls, listener, Optional.of(identity), writing, separator);
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, Optional.of(identity), writing, separator);
     }
 
     /** The same for a connection over which this rule decides what may be written. */
     public ClientOptions withWriting(WriteRule rule) {
-        return new ClientOptions(limits, credentials, tls, listener, cluster, rule, separator);
+        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, rule, separator);
     }
 
     /** The same with another separator of names. */
     public ClientOptions withSeparator(char other) {
-        return new ClientOptions(limits, credentials, tls, listener, cluster, writing, other);
+        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, writing, other);
     }
 }

@@ -74,6 +74,11 @@ public interface ClusterClient extends AutoCloseable {
     /** The users and roles; ends with the client. */
     AccountAccess accounts();
 
+    /** Reads the user's permissions again, where the client caches them, and returns whether the readable keys changed. */
+    default boolean refreshPermissions() throws EtcdException, InterruptedException {
+        return false;
+    }
+
     /** Ends all requests under way. Does nothing for a client made by {@link #via}. */
     @Override
     void close();

@@ -17,6 +17,9 @@ import java.util.OptionalLong;
 public record EtcdError(
         int httpStatus, OptionalInt errorCode, String message, Optional<String> cause, OptionalLong etcdIndex) {
 
+    /** Part of etcd's v3 error for a wrong user name or password. */
+    public static final String AUTHENTICATION_FAILED = "authentication failed";
+
     static final EtcdError READ_ONLY = new EtcdError(
             403,
             OptionalInt.of(ErrorCode.READ_ONLY),
@@ -32,6 +35,11 @@ public record EtcdError(
     /** Whether a v3 request named a lease that has expired, was revoked or never existed. */
     public boolean isLeaseNotFound() {
         return message.endsWith("lease not found");
+    }
+
+    /** Whether a v3 request had no user, or one whose login was rejected. */
+    public boolean needsLogin() {
+        return message.contains(AUTHENTICATION_FAILED) || message.contains("user name is empty");
     }
 
     /** For people: {@code 100: Key not found (/foo) [7]}, the form of etcdctl; without a number the message alone. */

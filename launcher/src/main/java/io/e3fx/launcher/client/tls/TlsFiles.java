@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -78,7 +80,32 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
+    /** The common name of the client certificate; absent without one. Reads the files. */
+    public Optional<String> commonName(String password) throws IOException {
+        try {
+            KeyStore store = clientKeys(password);
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.getCertificate(alias) instanceof X509Certificate own) {
+                    return new LdapName(own.getSubjectX500Principal().getName())
+                            .getRdns().stream()
+                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                                    .map(part -> part.getValue().toString())
+                                    .reduce((_, last) -> last);
+                }
+            }
+            return Optional.empty();
+        } catch (GeneralSecurityException | InvalidNameException e) {
+            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
     private KeyManager[] keyManagers(String password) throws IOException, GeneralSecurityException {
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(clientKeys(password), NO_PASSWORD);
+        return factory.getKeyManagers();
+    }
+
+    private KeyStore clientKeys(String password) throws IOException, GeneralSecurityException {
         KeyStore store = emptyStore();
         if (certificate.isPresent() && key.isEmpty() && !PemFiles.isPem(certificate.get())) {
             addPkcs12(store, certificate.get(), password.toCharArray());
@@ -96,9 +123,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
                     + ", certificate "
                     + certificate.map(Path::toString).orElse("none"));
         }
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return factory.getKeyManagers();
+        return store;
     }
 
     private static void addPkcs12(KeyStore store, Path file, char[] password) throws IOException {

@@ -87,7 +87,7 @@ final class GrpcErrors {
                 || refusal.status() == GrpcException.UNAUTHENTICATED
                 || text.contains("permission denied")
                 || text.contains("user name is empty")
-                || text.contains("authentication failed");
+                || text.contains(EtcdError.AUTHENTICATION_FAILED);
         return isUnauthorized ? OptionalInt.of(ErrorCode.UNAUTHORIZED) : OptionalInt.empty();
     }
 

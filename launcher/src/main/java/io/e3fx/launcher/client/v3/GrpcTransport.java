@@ -33,7 +33,6 @@ import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http2.client.HTTP2Client;
-import org.eclipse.jetty.http2.client.transport.HttpClientTransportOverHTTP2;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -72,7 +71,8 @@ final class GrpcTransport implements AutoCloseable {
         QueuedThreadPool threads = new QueuedThreadPool(MOST_THREADS, 2);
         threads.setName("grpc");
         threads.setDaemon(true);
-        http = new HttpClient(new HttpClientTransportOverHTTP2(http2));
+        http = new HttpClient(new KeepAliveTransport(http2, limits.idleTimeout()));
+        http.setIdleTimeout(limits.idleTimeout().toMillis());
         http.setExecutor(threads);
         http.setFollowRedirects(false);
         try {

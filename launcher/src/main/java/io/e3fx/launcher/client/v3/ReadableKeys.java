@@ -1,11 +1,12 @@
 package io.e3fx.launcher.client.v3;
 
-import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.AuthRoleGetRequest;
 import io.e3fx.messages.AuthUserGetRequest;
 import io.e3fx.messages.Permission;
+import io.e3fx.messages.RangeRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,8 +26,7 @@ final class ReadableKeys {
     List<ByteRange> readable(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<List<ByteRange>> known = readable;
         if (known.isEmpty()) {
-            Optional<Credentials> user = calls.credentials();
-            List<ByteRange> ranges = user.isEmpty() ? ALL : ofUser(user.get().user(), calls);
+            List<ByteRange> ranges = read(calls);
             readable = Optional.of(ranges);
             return ranges;
         }
@@ -38,6 +38,39 @@ final class ReadableKeys {
         readable = Optional.empty();
     }
 
+    /** Reads the ranges again and returns whether they have changed. */
+    boolean refresh(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<List<ByteRange>> before = readable;
+        Optional<List<ByteRange>> now = Optional.of(read(calls));
+        readable = now;
+        return before.isPresent() && !before.equals(now);
+    }
+
+    private static List<ByteRange> read(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<String> user = calls.userName();
+        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), calls);
+    }
+
+    /**
+     * etcd checks the permission before the revision, so a range at a future revision reads nothing. Reading a user or a
+     * role would write to the Raft log, and would ignore that auth may be disabled.
+     */
+    private static boolean mayReadAll(V3Calls calls) throws EtcdException, InterruptedException {
+        RangeRequest probe = RangeRequest.newBuilder()
+                .setKey(ByteRange.ALL.key())
+                .setRangeEnd(ByteRange.ALL.rangeEnd())
+                .setRevision(Long.MAX_VALUE)
+                .setSerializable(true)
+                .setLimit(1)
+                .build();
+        try {
+            var _ = calls.ask(V3Method.RANGE, probe);
+            return true;
+        } catch (RefusedException e) {
+            return !e.error().is(ErrorCode.UNAUTHORIZED);
+        }
+    }
+
     private static List<ByteRange> ofUser(String name, V3Calls calls) throws EtcdException, InterruptedException {
         List<String> roles;
         try {
@@ -46,11 +79,12 @@ final class ReadableKeys {
                             AuthUserGetRequest.newBuilder().setName(name).build())
                     .value()
                     .getRolesList();
-        } catch (RefusedException refused) {
-            if (refused.error().message().contains("authentication is not enabled")) {
+        } catch (RefusedException e) {
+            // A certificate may name no user; then the cluster rejects each request itself.
+            if (calls.credentials().isEmpty()) {
                 return ALL;
             }
-            throw refused;
+            throw e;
         }
         if (roles.contains("root")) {
             return ALL;

@@ -9,6 +9,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EndpointRotation;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.NoAnswerException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.Reply;
@@ -137,11 +138,18 @@ final class V3Calls {
                 return call.run(login.token(endpoint));
             }
         } catch (GrpcException refusal) {
+            // A learner rejects a request before it looks at it: with status 14, since etcd 3.6 with 9.
+            if (refusal.text().contains("rpc not supported for learner")) {
+                throw new NotSentException(refusal.text(), refusal);
+            }
             throw GrpcErrors.of(endpoint, rpc, refusal);
         } catch (OtherClusterException e) {
             throw e;
         } catch (IOException e) {
             options.cluster().ifPresent(ours -> ours.lost(endpoint));
+            if (e instanceof NoAnswerException) {
+                login.renewAfterTimeout(endpoint);
+            }
             throw e;
         }
     }
@@ -201,6 +209,16 @@ final class V3Calls {
         return readableKeys.readable(this).stream()
                 .flatMap(right -> right.and(range).stream())
                 .toList();
+    }
+
+    /** Reads the user's permissions again and returns whether the readable keys have changed. */
+    boolean refreshPermissions() throws EtcdException, InterruptedException {
+        return readableKeys.refresh(this);
+    }
+
+    /** The user that the cluster sees: that of the credentials, or else that of the client certificate. */
+    Optional<String> userName() {
+        return options.credentials().map(Credentials::user).or(options::certificateUser);
     }
 
     void close() {

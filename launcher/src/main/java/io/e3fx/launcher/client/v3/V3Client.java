@@ -18,6 +18,7 @@ import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.SubtreeListing;
+import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
@@ -25,6 +26,7 @@ import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.MemberListRequest;
+import io.e3fx.messages.MemberListResponse;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.StatusRequest;
@@ -127,6 +129,10 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 listing.child(key(KeyNames.own(path), own.get()));
             }
             return reply.map(_ -> Pairs.directory(path, 0));
+        }
+        if (!mayHaveOwn
+                && calls.readableOf(ByteRange.below(KeyNames.prefix(path))).isEmpty()) {
+            throw GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, revision, reply.endpoint());
         }
         if (own.isEmpty()) {
             throw GrpcErrors.notFound(path, revision, reply.endpoint());
@@ -305,19 +311,23 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        return calls.ask(V3Method.MEMBERS, MemberListRequest.getDefaultInstance())
-                .map(list -> list.getMembersList().stream()
-                        .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
-                        .map(member -> new Member(
-                                Long.toHexString(member.getID()),
-                                member.getName(),
-                                urls(member.getPeerURLsList()),
-                                urls(member.getClientURLsList())))
-                        .toList());
+        Reply<MemberListResponse> reply = calls.ask(V3Method.MEMBERS, MemberListRequest.getDefaultInstance());
+        return reply.map(list -> list.getMembersList().stream()
+                .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
+                .map(member -> new Member(
+                        Long.toHexString(member.getID()),
+                        member.getName(),
+                        urls(member.getPeerURLsList(), reply.endpoint()),
+                        urls(member.getClientURLsList(), reply.endpoint())))
+                .toList());
     }
 
-    private static List<URI> urls(List<String> texts) {
-        return texts.stream().map(URI::create).toList();
+    /** etcd's gRPC proxy advertises an address without a scheme. */
+    private static List<URI> urls(List<String> texts, Endpoint asked) {
+        return texts.stream()
+                .map(text -> text.contains("://") ? text : asked.uri().getScheme() + "://" + text)
+                .map(URI::create)
+                .toList();
     }
 
     @Override
@@ -349,18 +359,30 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 reply.endpoint());
     }
 
-    /** What a member says of itself with any answer. To this question one without a quorum has none. */
+    /** For a member that has just rejected Status. If it cannot serve a linearizable request, it has no quorum. */
     private Reply<MemberStats> untoldStats() throws EtcdException, InterruptedException {
-        return calls.ask(
-                        V3Method.MEMBERS,
-                        MemberListRequest.newBuilder().setLinearizable(true).build())
+        try {
+            return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
+        } catch (UnavailableException _) {
+            return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
+        }
+    }
+
+    private Reply<MemberStats> stats(MemberListRequest request, MemberStats.Role role)
+            throws EtcdException, InterruptedException {
+        return calls.ask(V3Method.MEMBERS, request)
                 .map(list -> new MemberStats(
                         Long.toHexString(list.getHeader().getMemberId()),
                         "",
-                        MemberStats.Role.UNTOLD,
+                        role,
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()));
+    }
+
+    @Override
+    public boolean refreshPermissions() throws EtcdException, InterruptedException {
+        return calls.refreshPermissions();
     }
 
     @Override

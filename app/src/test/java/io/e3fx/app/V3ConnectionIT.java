@@ -1,0 +1,285 @@
+package io.e3fx.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.CheckResult;
+import io.e3fx.app.session.CheckStep;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.LoggedRequest;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.UnavailableException;
+import io.e3fx.launcher.client.WatchStream;
+import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Connecting to the v3 API of the real etcd: ports, users, permissions and keepalive. */
+@Timeout(120)
+class V3ConnectionIT {
+    private static final String ROOT = "--user=root:r ";
+
+    @TempDir
+    private Path folder;
+
+    private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<String> etcdctlFlags = new ArrayList<>();
+    private OneMember member;
+
+    @BeforeEach
+    void needsEtcd() {
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable resource : opened.reversed()) {
+            resource.close();
+        }
+    }
+
+    @Test
+    void aQuietWatchStaysOpenAndASilentlyDroppedOneIsNoticed() throws Exception {
+        start("--grpc-keepalive-min-time=1ms");
+        CuttableProxy proxy = closeLater(new CuttableProxy());
+        proxy.connect(member.port());
+        V3Client client = impatientClient(proxy);
+        WatchStream watch = client.follow("/", 0);
+
+        // Each ping takes two thirds of the idle timeout.
+        int before = proxy.responseReads();
+        WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
+        etcdctl("put /a 1");
+        assertThat(watch.next().orElseThrow().node().key()).isEqualTo("/a");
+
+        proxy.blackhole();
+        assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
+        assertThat(client.confirm().value()).as("on a new connection").isTrue();
+    }
+
+    @Test
+    void aDefragmentationOutlastsTheIdleTimeout() throws Exception {
+        start("--grpc-keepalive-min-time=1ms");
+        CuttableProxy proxy = closeLater(new CuttableProxy());
+        proxy.connect(member.port());
+        Endpoint endpoint = Endpoint.parse(proxy.url());
+        Maintenance maintenance = impatientClient(proxy).maintenance();
+        maintenance.status(endpoint);
+
+        // The response is held back until the client has sent its request and at least three pings.
+        int before = proxy.requestReads();
+        proxy.holdResponsesUntil(() -> proxy.requestReads() >= before + 5);
+        maintenance.defragment(endpoint);
+
+        assertThat(proxy.requestReads()).isGreaterThanOrEqualTo(before + 5);
+    }
+
+    @Test
+    void aGrpcProxyPassesTheCheckAndIsFollowed() throws Exception {
+        start();
+        String address = "127.0.0.1:" + FreePorts.next();
+        Process proxy = new ProcessBuilder(
+                        "etcd",
+                        "grpc-proxy",
+                        "start",
+                        "--endpoints=" + member.url(),
+                        "--listen-addr=" + address,
+                        "--advertise-client-url=" + address,
+                        "--data-dir=" + folder.resolve("proxy"))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("proxy.log").toFile())
+                .start();
+        closeLater(proxy::destroyForcibly);
+        etcdctlFlags.set(0, "--endpoints=" + address);
+        etcdctl("put /a 1");
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(address)).with(ApiVersion.V3);
+
+        assertPassesTheCheck(access);
+        open(access).start();
+        next(WatchUpdate.Live.class);
+        etcdctl("put /b 2");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b");
+        assertThat(views.take().upCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aCertificateUserSeesWhatItsRoleGrants() throws Exception {
+        Certificates files = Certificates.in(folder.resolve("pki"));
+        member = closeLater(OneMember.ofEtcdWithoutV2(folder, files)).awaitServing();
+        etcdctlFlags.addAll(List.of(
+                "--endpoints=" + member.url(),
+                "--cacert=" + files.file("ca.crt"),
+                "--cert=" + files.file("client.crt"),
+                "--key=" + files.file("client.key")));
+        addUser("client");
+        ClusterAccess.Tls tls = ClusterAccess.Tls.read(
+                new TlsFiles(
+                        Optional.of(files.file("ca.crt")),
+                        Optional.of(files.file("client.crt")),
+                        Optional.of(files.file("client.key"))),
+                "");
+        ClusterAccess access = access(Optional.empty(), Optional.of(tls));
+        Session session = open(access);
+        assertThat(keys(session)).as("while auth is disabled").containsExactly("/a/k", "/b/k");
+
+        etcdctl("auth enable");
+
+        assertPassesTheCheck(access);
+        assertThat(keys(session)).containsExactly("/a/k");
+    }
+
+    @Test
+    void aRefreshPicksUpChangedPermissionsAndAForbiddenKeyIsNotReportedAsMissing() throws Exception {
+        Session session = openAs("p");
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).containsExactly("/a/k");
+        assertThat(session.keys().read("/a/none")).isInstanceOf(ReadResult.Missing.class);
+        assertThat(session.keys().read("/b/k") instanceof ReadResult.Failed(Problem.Refused(var error))
+                        && error.is(ErrorCode.UNAUTHORIZED))
+                .as("permission denied")
+                .isTrue();
+
+        etcdctl(ROOT + "role grant-permission r --prefix read /b/", ROOT + "role revoke-permission r --prefix /a/");
+
+        assertThat(keys(session)).containsExactly("/b/k");
+        next(WatchUpdate.Live.class);
+        etcdctl(ROOT + "put /b/k new");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b/k");
+    }
+
+    @Test
+    void aRejectedPasswordIsNotSentAgain() throws Exception {
+        Session session = openAs("wrong");
+
+        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        for (int round = 0; round < 3; round++) {
+            assertThat(views.take().members()).isEmpty();
+            assertThat(session.keys().read("/a/k")).isInstanceOf(ReadResult.Failed.class);
+        }
+
+        assertThat(requests).as("one login each for actions and polls").hasSize(2);
+    }
+
+    private V3Client impatientClient(CuttableProxy proxy) {
+        Duration generous = Duration.ofSeconds(30);
+        ClientLimits limits = new ClientLimits(generous, generous, Duration.ofSeconds(6), 1 << 20, 1 << 20, 4000);
+        return closeLater(new V3Client(
+                Endpoint.parseList(proxy.url()), ClientOptions.defaults().withLimits(limits)));
+    }
+
+    private void start(String... flags) throws Exception {
+        member = closeLater(OneMember.ofEtcdWithoutV2(folder, flags)).awaitServing();
+        etcdctlFlags.add("--endpoints=" + member.url());
+    }
+
+    private Session openAs(String password) throws Exception {
+        start("--bcrypt-cost=4");
+        addUser("u");
+        etcdctl("auth enable");
+        Session session = open(access(Optional.of(new Credentials("u", password)), Optional.empty()));
+        session.start();
+        return session;
+    }
+
+    /** Adds keys in {@code /a} and {@code /b}, and a user who may read only the first. */
+    private void addUser(String name) throws Exception {
+        etcdctl(
+                "put /a/k v",
+                "put /b/k v",
+                "user add root:r",
+                "user grant-role root root",
+                "user add " + name + ":p",
+                "role add r",
+                "user grant-role " + name + " r",
+                "role grant-permission r --prefix read /a/");
+    }
+
+    private ClusterAccess access(Optional<Credentials> user, Optional<ClusterAccess.Tls> tls) {
+        return new ClusterAccess(Endpoint.parseList(member.url()), user, tls, AddressMap.NONE).with(ApiVersion.V3);
+    }
+
+    private Session open(ClusterAccess access) {
+        return closeLater(new Session(access, updates::add, views::add, requests::add, InstantSource.system()));
+    }
+
+    private static void assertPassesTheCheck(ClusterAccess access) throws InterruptedException {
+        CheckResult result = new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
+        assertThat(result.api()).as("%s", result).contains(ApiVersion.V3);
+        assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);
+    }
+
+    private static List<String> keys(Session session) {
+        var read =
+                new SubtreeReader(session.keys(), OperationLimits.defaults().planned()).read("/", () -> false, _ -> {});
+        return ((SubtreeReader.Result.Read) read)
+                .subtree().nodes().stream()
+                        .filter(node -> !node.isDirectory())
+                        .map(KeyNode::key)
+                        .sorted()
+                        .toList();
+    }
+
+    private <T> T next(Class<T> type) throws InterruptedException {
+        while (true) {
+            WatchUpdate update = updates.take();
+            if (type.isInstance(update)) {
+                return type.cast(update);
+            }
+        }
+    }
+
+    private void etcdctl(String... lines) throws IOException, InterruptedException {
+        for (String line : lines) {
+            ProcessBuilder builder = new ProcessBuilder("etcdctl", "--dial-timeout=30s", "--command-timeout=30s");
+            builder.command().addAll(etcdctlFlags);
+            builder.command().addAll(List.of(line.split(" ")));
+            builder.environment().put("ETCDCTL_API", "3");
+            Process process = builder.redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as("%s: %s", line, output).isZero();
+        }
+    }
+
+    private <T extends AutoCloseable> T closeLater(T resource) {
+        opened.add(resource);
+        return resource;
+    }
+}

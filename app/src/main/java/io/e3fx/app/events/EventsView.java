@@ -8,6 +8,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.TreeEntry;
+import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TableCell;
@@ -73,6 +75,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private final ComparisonView comparison;
     private final Label hint;
     private final ToggleButton watch = new ToggleButton();
+    private final Button further = new Button();
     private String followed = "";
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -150,7 +153,15 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         watch.setMinWidth(ToggleButton.USE_PREF_SIZE);
         watch.getStyleClass().add(Styles.SMALL);
         watch.setOnAction(_ -> actions.mark(followed));
-        HBox bar = new HBox(place, past, Nodes.spacer(), watch, pause, chosen);
+        further.setId("events-further");
+        further.setTooltip(new Tooltip(texts.get("past.further.cost")));
+        further.setMinWidth(Button.USE_PREF_SIZE);
+        further.getStyleClass().add(Styles.SMALL);
+        further.setOnAction(_ -> {
+            focus();
+            model.lookFurther();
+        });
+        HBox bar = new HBox(place, past, further, Nodes.spacer(), watch, pause, chosen);
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.getStyleClass().add("tool-head");
         return bar;
@@ -226,6 +237,12 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         place.setText(texts.get(
                 state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
         past.setText(state.isCut() ? texts.get("events.cut", EventRing.MOST) : text(state.past()));
+        if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
+            further.setText(CoverageTexts.action(coverage, texts));
+            Nodes.show(further, !state.isCut() && !coverage.isExhaustive());
+        } else {
+            Nodes.show(further, false);
+        }
         Optional<SeenEvent> before = chosen();
         table.getItems().setAll(state.events());
         before.ifPresent(table.getSelectionModel()::select);
@@ -235,8 +252,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         return switch (known) {
             case EventsViewModel.Past.Untold(var since) -> texts.get("events.since", TIME.format(since));
             case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
-            case EventsViewModel.Past.Read(var compacted) ->
-                compacted.isPresent() ? texts.get("past.since", Texts.number(compacted.getAsLong())) : "";
+            case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.sentence(coverage, texts);
             case EventsViewModel.Past.Failed(var problem) -> sentences.apply(problem);
         };
     }

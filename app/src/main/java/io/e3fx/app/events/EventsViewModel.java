@@ -6,12 +6,12 @@ import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -31,12 +31,8 @@ public final class EventsViewModel {
         /** It is being read. */
         record Reading() implements Past {}
 
-        /**
-         * All that the cluster keeps.
-         *
-         * @param compactedIndex up to which it keeps none; absent when its history is whole
-         */
-        record Read(OptionalLong compactedIndex) implements Past {}
+        /** The changes in these revisions. */
+        record Read(KeyHistory.Coverage coverage) implements Past {}
 
         /** It could not be read. */
         record Failed(Problem problem) implements Past {}
@@ -63,6 +59,9 @@ public final class EventsViewModel {
     private Past past;
     private Instant seenSince;
     private boolean isPastWanted = true;
+
+    /** At first no more revisions than the list has room for: in the root directory each one is an event. */
+    private long maxRevisions = EventRing.MOST;
 
     /**
      * Lists all events from now on.
@@ -105,6 +104,15 @@ public final class EventsViewModel {
         listed = new EventRing(next);
         all.newestFirst().reversed().forEach(listed::add);
         past = new Past.Untold(all.isCut() ? oldestSeen() : seenSince);
+        maxRevisions = EventRing.MOST;
+        isPastWanted = true;
+        paused.set(false);
+        look();
+    }
+
+    /** Reads the history again, over more revisions. */
+    public void lookFurther() {
+        maxRevisions = KeyHistory.further(maxRevisions);
         isPastWanted = true;
         paused.set(false);
         look();
@@ -118,6 +126,8 @@ public final class EventsViewModel {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isOther |= add(event, now);
                 case WatchUpdate.Reload _ -> {
+                    // A long search is never repeated without the user's request.
+                    maxRevisions = EventRing.MOST;
                     seenSince = now;
                     past = new Past.Untold(now);
                     isPastWanted = true;
@@ -125,6 +135,7 @@ public final class EventsViewModel {
                 }
                 case WatchUpdate.Live _
                 when past instanceof Past.Failed -> {
+                    maxRevisions = EventRing.MOST;
                     isPastWanted = true;
                     isOther = true;
                 }
@@ -165,7 +176,8 @@ public final class EventsViewModel {
             past = new Past.Reading();
             PastKeys keys = history.get();
             Watch wanted = place;
-            reading.run(() -> keys.changes(wanted), this::take);
+            long revisions = maxRevisions;
+            reading.run(() -> keys.changes(wanted, revisions), this::take);
         }
         show();
     }
@@ -174,7 +186,7 @@ public final class EventsViewModel {
         past = switch (result) {
             case PastKeys.Result.Found found -> {
                 listed.addPast(found.changes());
-                yield new Past.Read(found.compactedIndex());
+                yield new Past.Read(found.coverage());
             }
             case PastKeys.Result.Failed(Problem problem) -> new Past.Failed(problem);
         };

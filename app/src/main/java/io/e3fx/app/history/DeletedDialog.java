@@ -31,7 +31,7 @@ final class DeletedDialog extends PastDialog {
      * @param bringBack makes these again
      */
     DeletedDialog(Window owner, String path, PastKeys past, PageContext context, Consumer<List<KeyNode>> bringBack) {
-        super(owner, "deleted", path, () -> past.deleted(path), context);
+        super(owner, "deleted", path, revisions -> past.deleted(path, revisions), context);
         this.path = path;
         this.texts = context.texts();
         this.bringBack = bringBack;

@@ -40,7 +40,7 @@ final class HistoryDialog extends PastDialog {
      */
     HistoryDialog(
             Window owner, String key, PastKeys past, KeyAccess access, PageContext context, Runnable broughtBack) {
-        super(owner, "history", key, () -> past.versions(key), context);
+        super(owner, "history", key, revisions -> past.versions(key, revisions), context);
         this.key = key;
         this.access = access;
         this.context = context;

@@ -1,19 +1,22 @@
 package io.e3fx.app.history;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Event;
-import java.util.concurrent.Callable;
+import io.e3fx.launcher.client.KeyHistory;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.Tooltip;
 import javafx.stage.Window;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +24,17 @@ import org.jspecify.annotations.Nullable;
 /** A list of past changes, which are read while the dialog is there, and an action for those that are chosen. */
 abstract class PastDialog extends RequestDialog {
 
+    /** Reads the history in the cluster's newest revisions. */
+    interface Reading {
+        PastKeys.Result read(long maxRevisions) throws InterruptedException;
+    }
+
     private final PageContext context;
-    private final Callable<PastKeys.Result> reading;
+    private final Reading reading;
     private final Label sentence = Nodes.label("", "dialog-sentence");
     private final ListView<Event> changes = new ListView<>();
+    private final Button further = Nodes.button(Icon.HISTORY, "", this::lookFurther, Styles.SMALL);
+    private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
     private Subscription underWay = Subscription.EMPTY;
 
     /**
@@ -33,7 +43,7 @@ abstract class PastDialog extends RequestDialog {
      * @param name of the texts
      * @param path what is asked about
      */
-    PastDialog(Window owner, String name, String path, Callable<PastKeys.Result> reading, PageContext context) {
+    PastDialog(Window owner, String name, String path, Reading reading, PageContext context) {
         super(
                 owner,
                 Icon.HISTORY,
@@ -45,13 +55,15 @@ abstract class PastDialog extends RequestDialog {
         sentence.setId("past-sentence");
         sentence.setWrapText(true);
         sentence.setMinHeight(Label.USE_PREF_SIZE);
+        further.setId("past-further");
+        further.setTooltip(new Tooltip(text("past.further.cost")));
         changes.setId("past-changes");
         changes.setAccessibleText(context.texts().get(name + ".accessible"));
         changes.setCellFactory(_ -> new ChangeCell());
         Label title = Nodes.label(path, "dialog-path");
         title.setWrapText(true);
         content().getStyleClass().add("past");
-        content().getChildren().addAll(title, sentence);
+        content().getChildren().addAll(title, sentence, further);
         action().setDisable(true);
         widen();
         onClosed(this::end);
@@ -60,8 +72,17 @@ abstract class PastDialog extends RequestDialog {
     /** Asks for the history; what was asked before is given up. */
     final void read() {
         sentence.setText(text("past.reading"));
+        Nodes.show(sentence, true);
+        Nodes.show(further, false);
         underWay.unsubscribe();
-        underWay = context.background().runInterruptibly(reading, this::show);
+        long revisions = maxRevisions;
+        underWay = context.background().runInterruptibly(() -> reading.read(revisions), this::show);
+    }
+
+    private void lookFurther() {
+        maxRevisions = KeyHistory.further(maxRevisions);
+        changes.requestFocus();
+        read();
     }
 
     final ListView<Event> changes() {
@@ -96,6 +117,8 @@ abstract class PastDialog extends RequestDialog {
             case PastKeys.Result.Found found -> {
                 sentence.setText(about(found));
                 Nodes.show(sentence, !sentence.getText().isEmpty());
+                further.setText(CoverageTexts.action(found.coverage(), context.texts()));
+                Nodes.show(further, !found.isCut() && !found.coverage().isExhaustive());
                 changes.getItems().setAll(found.changes());
                 if (!found.changes().isEmpty()) {
                     choose();
@@ -112,10 +135,7 @@ abstract class PastDialog extends RequestDialog {
 
     private String about(PastKeys.Result.Found found) {
         String what = found.changes().isEmpty() ? nothing() : found.isCut() ? text("past.cut") : "";
-        String since = found.compactedIndex().isPresent()
-                ? text("past.since", Texts.number(found.compactedIndex().getAsLong()))
-                : "";
-        return context.texts().join(what, since);
+        return context.texts().join(what, CoverageTexts.sentence(found.coverage(), context.texts()));
     }
 
     private final class ChangeCell extends ListCell<Event> {

@@ -4,17 +4,17 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyHistory;
+import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Watch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * The history of keys, as far back as the cluster keeps it. Each method waits for the answer, which may take long, since a
- * history may have millions of changes. Interruption gives it up. Thread-safe.
+ * The history of keys in the cluster's newest {@code maxRevisions}. Each method blocks until it has read them or is
+ * interrupted. Thread-safe.
  */
 public final class PastKeys {
 
@@ -27,10 +27,10 @@ public final class PastKeys {
          * It was read.
          *
          * @param changes newest first
-         * @param compactedIndex up to which the cluster has compacted its history; absent when the history is whole
+         * @param coverage the revisions that were searched
          * @param isCut whether older changes are left out: there were too many
          */
-        record Found(List<Event> changes, OptionalLong compactedIndex, boolean isCut) implements Result {
+        record Found(List<Event> changes, Coverage coverage, boolean isCut) implements Result {
             public Found {
                 changes = List.copyOf(changes);
             }
@@ -49,18 +49,18 @@ public final class PastKeys {
         this.history = history;
     }
 
-    /** The versions of a key, newest first, without the values before. The last is the one that the history begins with. */
-    public Result versions(String key) throws InterruptedException {
+    /** The versions of a key, newest first, without the values before. The last is the one that the searched revisions begin with. */
+    public Result versions(String key, long maxRevisions) throws InterruptedException {
         Newest<Long> newest = new Newest<>();
         try {
-            long compacted = history.past(key, Watch.Scope.KEY, event -> {
+            Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
                 if (newest.isEmpty()) {
                     event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
                 }
                 newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
             });
             if (newest.isEmpty()) {
-                // The key has not changed since the history begins.
+                // The key has not changed in the searched revisions.
                 switch (keys.read(key)) {
                     case ReadResult.Found(KeyNode now, long _)
                     when !now.isDirectory() -> newest.add(now.modifiedIndex(), version(now));
@@ -70,19 +70,20 @@ public final class PastKeys {
                     case ReadResult.Found _, ReadResult.Missing _ -> {}
                 }
             }
-            return newest.found(compacted);
+            return newest.found(coverage);
         } catch (EtcdException failure) {
             return new Result.Failed(Problem.of(failure));
         }
     }
 
     /** All changes of a key or directory, each with the value before it. */
-    public Result changes(Watch place) throws InterruptedException {
+    public Result changes(Watch place, long maxRevisions) throws InterruptedException {
         Newest<Map.Entry<Long, String>> newest = new Newest<>();
         try {
             return newest.found(history.past(
                     place.key(),
                     place.scope(),
+                    maxRevisions,
                     event -> newest.add(Map.entry(index(event), event.node().key()), event)));
         } catch (EtcdException failure) {
             return new Result.Failed(Problem.of(failure));
@@ -90,10 +91,10 @@ public final class PastKeys {
     }
 
     /** The last removal of each key at or below a path that does not exist now, with the value before it. */
-    public Result deleted(String path) throws InterruptedException {
+    public Result deleted(String path, long maxRevisions) throws InterruptedException {
         Newest<String> newest = new Newest<>();
         try {
-            return newest.found(history.past(path, Watch.Scope.SUBTREE, event -> {
+            return newest.found(history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
                 newest.remove(event.node().key());
                 if (event.action().isRemoval() && event.prevNode().isPresent()) {
                     newest.add(event.node().key(), event);
@@ -139,11 +140,8 @@ public final class PastKeys {
             }
         }
 
-        Result found(long compacted) {
-            return new Result.Found(
-                    List.copyOf(changes.values()).reversed(),
-                    compacted > 0 ? OptionalLong.of(compacted) : OptionalLong.empty(),
-                    isCut);
+        Result found(Coverage coverage) {
+            return new Result.Found(List.copyOf(changes.values()).reversed(), coverage, isCut);
         }
 
         private static long size(Event event) {

@@ -230,7 +230,7 @@ abstract class V3WritesIT {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
         other.write(new Write.Delete("/restored/alive"));
-        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted("/restored");
+        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted("/restored", 10_000);
         List<TransferPlan.Item> items = deleted.changes().stream()
                 .map(event -> event.prevNode().orElseThrow())
                 .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))

@@ -10,16 +10,19 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
 
+    private static final Coverage COVERAGE = new Coverage(2, 10, false, true);
+
+    private final List<Long> limits = new ArrayList<>();
     private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
     private final List<Event> history = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
@@ -35,7 +38,7 @@ class EventsViewModelTest {
         model.accept(List.of(changed("/b", 5)));
         assertThat(asked).containsExactly("/");
         assertThat(keys(model)).containsExactly("/b", "/a", "/a");
-        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Read(OptionalLong.of(1)));
+        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Read(COVERAGE));
     }
 
     @Test
@@ -70,11 +73,26 @@ class EventsViewModelTest {
         assertThat(keys(model)).containsExactly("/a");
     }
 
+    @Test
+    void onlyTheUserExtendsTheSearch() {
+        EventsViewModel model = withHistory();
+        model.watchedProperty().set(true);
+        history.add(set("/old", 2));
+        model.lookFurther();
+        assertThat(keys(model)).containsExactly("/old");
+        model.lookFurther();
+        model.accept(List.of(new WatchUpdate.Reload(8)));
+        model.lookFurther();
+        model.follow(Watch.subtree("/a"));
+        assertThat(limits).containsExactly(1_000L, 10_000L, 20_000L, 1_000L, 10_000L, 1_000L);
+    }
+
     private EventsViewModel withHistory() {
-        PastKeys past = new PastKeys(new FakeKeys(), (key, _, sink) -> {
+        PastKeys past = new PastKeys(new FakeKeys(), (key, _, maxRevisions, sink) -> {
             asked.add(key);
+            limits.add(maxRevisions);
             history.forEach(sink);
-            return 1;
+            return COVERAGE;
         });
         return new EventsViewModel("/", Optional.of(past), background, () -> now);
     }

@@ -24,7 +24,7 @@ class PastKeysTest {
         deleted("/d/b", 3);
         history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
         deleted("/d/c", 5);
-        assertThat(keys(found(0).deleted("/d"))).containsExactly("/d/c", "/d/b");
+        assertThat(keys(found(0).deleted("/d", 100))).containsExactly("/d/c", "/d/b");
     }
 
     @Test
@@ -32,7 +32,7 @@ class PastKeysTest {
         for (int i = 0; i < 10_001; i++) {
             deleted("/d/" + i, i + 2);
         }
-        PastKeys.Result result = found(0).deleted("/");
+        PastKeys.Result result = found(0).deleted("/", 20_000);
         assertThat(keys(result)).hasSize(10_000).startsWith("/d/10000").endsWith("/d/1");
         assertThat(((PastKeys.Result.Found) result).isCut()).isTrue();
     }
@@ -40,19 +40,19 @@ class PastKeysTest {
     @Test
     void theVersionThatTheHistoryBeginsWithIsAmongThem() throws Exception {
         history.add(new Event(Action.SET, node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
-        assertThat(values(found(5).versions("/k"))).containsExactly("2", "1");
+        assertThat(values(found(5).versions("/k", 100))).containsExactly("2", "1");
     }
 
     @Test
     void aKeyThatWasNotChangedSinceHasOneVersion() throws Exception {
         now = Optional.of(node("/k", "only", 4));
-        assertThat(values(found(5).versions("/k"))).containsExactly("only");
+        assertThat(values(found(5).versions("/k", 100))).containsExactly("only");
     }
 
     private PastKeys found(long compacted) {
-        KeyHistory told = (_, _, sink) -> {
+        KeyHistory told = (_, _, _, sink) -> {
             history.forEach(sink);
-            return compacted;
+            return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
         };
         return new PastKeys(new OneKey(), told);
     }

@@ -8,15 +8,50 @@ import java.util.function.Consumer;
 public interface KeyHistory {
 
     /**
-     * Reads the changes that the cluster still keeps, oldest first, up to now. Each has the value before it, unless there was
-     * none. It leaves out times to live: most have ended.
+     * How many revisions a read covers unless the user asks for more. etcd blocks writes while it scans every revision from a
+     * watch's start revision to the current one, whatever the watched range.
+     */
+    long DEFAULT_REVISIONS = 10_000;
+
+    /**
+     * The revisions that a read covered.
+     *
+     * @param firstRevision the oldest one; 1 if the read began with the empty store
+     * @param lastRevision the store's revision when the read began
+     * @param isCompacted whether the revisions before the first one are known to be compacted
+     * @param isConfirmed whether all changes in these revisions are known to have been read
+     */
+    record Coverage(long firstRevision, long lastRevision, boolean isCompacted, boolean isConfirmed) {
+        /** Whether the cluster may have older changes. */
+        public boolean hasOlder() {
+            return firstRevision > 1 && !isCompacted;
+        }
+
+        /** Whether another read would find nothing more. */
+        public boolean isExhaustive() {
+            return isConfirmed && !hasOlder();
+        }
+    }
+
+    /** The limit for the next read when the user asks to look further back. */
+    static long further(long maxRevisions) {
+        return Math.clamp(2 * maxRevisions, DEFAULT_REVISIONS, Long.MAX_VALUE / 2);
+    }
+
+    /**
+     * Reads recent changes, oldest first for each key. Each has the previous value, if there was one, and no TTL.
      *
      * @param key a key or directory; the root stands for all keys
      * @param scope whether the keys below it count, too
-     * @param sink gets each change on the calling thread
-     * @return the index up to which the history is compacted; 0 when it is whole
-     * @throws RefusedException with {@link ErrorCode#UNAUTHORIZED} when the user may not read all keys, and the question is
-     *     not for one key that is there: the end of a part of the history can not be told
+     * @param maxRevisions how many of the cluster's newest revisions to search
+     * @param sink receives each change on the calling thread
      */
-    long past(String key, Watch.Scope scope, Consumer<? super Event> sink) throws EtcdException, InterruptedException;
+    Coverage past(String key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException;
+
+    /** Reads the changes in the newest {@link #DEFAULT_REVISIONS}. */
+    default Coverage past(String key, Watch.Scope scope, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException {
+        return past(key, scope, DEFAULT_REVISIONS, sink);
+    }
 }

@@ -24,9 +24,14 @@ public final class ClusterFixture {
 
     /** Makes the folder of a cluster that will be founded on free ports instead of the usual ones. */
     public static Path prepare(Path folder) throws IOException {
-        List<Integer> free = freePorts(6);
+        return prepare(folder, 3);
+    }
+
+    /** The same with this many members. */
+    public static Path prepare(Path folder, int members) throws IOException {
+        List<Integer> free = freePorts(2 * members);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < members; i++) {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);

@@ -42,14 +42,19 @@ public final class RealEtcdCluster implements AutoCloseable {
      * @param folder where their data and logs go
      */
     public static RealEtcdCluster start(Path folder) throws Exception {
-        List<Integer> ports = ClusterFixture.freePorts(2 * MEMBERS);
-        List<Endpoint> endpoints = ports.subList(MEMBERS, 2 * MEMBERS).stream()
+        return start(folder, MEMBERS);
+    }
+
+    /** The same with this many members. */
+    public static RealEtcdCluster start(Path folder, int members) throws Exception {
+        List<Integer> ports = ClusterFixture.freePorts(2 * members);
+        List<Endpoint> endpoints = ports.subList(members, 2 * members).stream()
                 .map(port -> Endpoint.parse(url(port)))
                 .toList();
         RealEtcdCluster cluster = new RealEtcdCluster(endpoints);
         try {
             Files.createDirectories(folder);
-            for (int i = 0; i < MEMBERS; i++) {
+            for (int i = 0; i < members; i++) {
                 cluster.processes.add(member(i, folder, ports).start());
             }
             ClusterFixture.await("etcd is healthy", ClusterFixture.PATIENCE, cluster::isHealthy);
@@ -90,12 +95,13 @@ public final class RealEtcdCluster implements AutoCloseable {
     }
 
     private static ProcessBuilder member(int place, Path folder, List<Integer> ports) {
-        String founders = IntStream.range(0, MEMBERS)
+        int members = ports.size() / 2;
+        String founders = IntStream.range(0, members)
                 .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
                 .collect(Collectors.joining(","));
         String name = name(place);
         String peer = url(ports.get(place));
-        String client = url(ports.get(MEMBERS + place));
+        String client = url(ports.get(members + place));
         ProcessBuilder builder = new ProcessBuilder(
                         "etcd",
                         "--enable-v2=true",

@@ -11,28 +11,35 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Hands bytes on between clients and a server, and sees when a watch has begun: the server has answered a request that
  * contains {@code wait=true}. Nothing else tells that of every server.
  */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final ServerSocket front;
     private final int serverPort;
     private final AtomicInteger watches = new AtomicInteger();
+    private final AtomicLong responseBytes = new AtomicLong();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    Relay(int serverPort) throws IOException {
+    public Relay(int serverPort) throws IOException {
         this.front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.serverPort = serverPort;
         Thread.ofVirtual().start(this::accept);
     }
 
-    int port() {
+    public int port() {
         return front.getLocalPort();
+    }
+
+    /** How many bytes the server has sent so far. */
+    public long responseBytes() {
+        return responseBytes.get();
     }
 
     /** How many watches have begun so far. */
@@ -59,7 +66,8 @@ final class Relay implements AutoCloseable {
                 Thread.ofVirtual()
                         .start(() -> copy(client, server, request -> isWatch.set(request.contains("wait=true"))));
                 Thread.ofVirtual()
-                        .start(() -> copy(server, client, _ -> {
+                        .start(() -> copy(server, client, response -> {
+                            responseBytes.addAndGet(response.length());
                             if (isWatch.getAndSet(false)) {
                                 watches.incrementAndGet();
                             }

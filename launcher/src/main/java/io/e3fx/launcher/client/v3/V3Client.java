@@ -32,6 +32,7 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.net.URI;
@@ -44,6 +45,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A client of etcd's v3 API, over gRPC. The API has no directories; here each separator in a key makes one ({@link
@@ -198,66 +200,38 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     @Override
     public List<Event> changes(String key, long since) throws EtcdException, InterruptedException {
-        List<Event> events = new ArrayList<>();
-        long compacted = past(key, Watch.Scope.KEY, since, events::add);
-        if (compacted > 0) {
-            throw GrpcErrors.refused(
-                    ErrorCode.EVENT_INDEX_CLEARED,
-                    "The history was compacted",
-                    key,
-                    compacted,
-                    endpoints().getFirst());
+        Reply<RangeResponse> now = calls.ask(V3Method.RANGE, calls.question());
+        long revisions = now.etcdIndex().orElse(0) - Math.max(since, 1) + 1;
+        if (revisions <= DEFAULT_REVISIONS) {
+            List<Event> events = new ArrayList<>();
+            Coverage coverage = past(now, Watch.key(withoutSlash(key)), revisions, events::add);
+            if (coverage.isConfirmed() && !coverage.isCompacted()) {
+                return events;
+            }
         }
-        return events;
+        throw GrpcErrors.refused(
+                ErrorCode.EVENT_INDEX_CLEARED,
+                "The history since revision " + since + " is compacted, too long or unconfirmed",
+                key,
+                now.etcdIndex().orElse(0),
+                now.endpoint());
     }
 
     @Override
-    public long past(String key, Watch.Scope scope, Consumer<? super Event> sink)
-            throws EtcdException, InterruptedException {
-        return past(key, scope, 1, sink);
-    }
-
-    private long past(String key, Watch.Scope scope, long since, Consumer<? super Event> sink)
+    public Coverage past(String key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         String path = withoutSlash(key);
-        boolean isRoot = path.equals(KeyNames.ROOT);
-        ByteString name = isRoot ? ByteString.EMPTY : KeyNames.key(path);
-        ByteRange below = ByteRange.below(KeyNames.prefix(path));
-        boolean isOne = scope == Watch.Scope.KEY;
-        long newest = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0);
-        Optional<KeyValue> now = isOne ? at(name, 0) : Optional.empty();
-        Watch watch = isOne ? Watch.key(path) : Watch.subtree(path);
-        PastChanges changes = new PastChanges(
-                calls,
-                (range, first) -> watch(List.of(range), watch, first, new HashSet<>()),
-                changed -> changed.equals(name) || (!isOne && below.has(changed)),
-                sink);
-        if (now.isPresent()) {
-            return changes.read(ByteRange.only(name), since, now.get().getModRevision());
-        }
-        if (calls.readableOf(ByteRange.ALL).contains(ByteRange.ALL)) {
-            return changes.read(ByteRange.ALL, since, newest);
-        }
-        long compacted = 0;
-        for (ByteRange range : calls.readableOf(new ByteRange(name, below.end()))) {
-            compacted = Math.max(compacted, changes.readPart(range, since, newest));
-        }
-        return compacted;
+        Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
+        return past(calls.ask(V3Method.RANGE, calls.question()), place, maxRevisions, sink);
     }
 
-    private Optional<KeyValue> at(ByteString key, long revision) throws EtcdException, InterruptedException {
-        return calls
-                .ask(
-                        V3Method.RANGE,
-                        RangeRequest.newBuilder()
-                                .setKey(key)
-                                .setRevision(revision)
-                                .setKeysOnly(true)
-                                .build())
-                .value()
-                .getKvsList()
-                .stream()
-                .findFirst();
+    /** Reads from the member that reported the current revision, because another one may lag. */
+    private Coverage past(Reply<?> now, Watch place, long maxRevisions, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException {
+        V3Client member = via(now.endpoint());
+        PastChanges.Opening opening = (range, since, requestsProgress) ->
+                member.watch(List.of(range), place, since, new HashSet<>(), requestsProgress);
+        return new PastChanges(member.calls, opening, now.etcdIndex().orElse(0), maxRevisions, sink).read(place);
     }
 
     @Override
@@ -276,10 +250,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         long first = since > 0
                 ? since
                 : calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
-        return watch(readable, Watch.subtree(path), first, directories);
+        return watch(readable, Watch.subtree(path), first, directories, false);
     }
 
-    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<String> shown)
+    private ChangeStream watch(
+            List<ByteRange> ranges, Watch watch, long since, Set<String> shown, boolean requestsProgress)
             throws EtcdException, InterruptedException {
         List<WatchRequest> questions = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
@@ -289,7 +264,12 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                                 .setStartRevision(since)
                                 .setPrevKv(true))
                         .build())
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (requestsProgress) {
+            questions.add(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
+        }
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, questions);
         Reply<WatchResponse> first = opened.first();
         Reply<Watch> start = new Reply<>(

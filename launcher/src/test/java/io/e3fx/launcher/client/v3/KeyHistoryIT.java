@@ -1,113 +1,266 @@
 package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyHistory;
+import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Watch;
+import io.e3fx.launcher.client.Watch.Scope;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3ClientIT.Kind;
+import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.launcher.etcdctl.Relay;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What keys were, told by three members of ours and by three of the real etcd. */
-@Tag("long")
-@Timeout(300)
+/** Key history on one member of ours and on one of real etcd. The tests that compact or enable auth run last. */
+@ParameterizedClass
+@EnumSource(Kind.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(120)
 class KeyHistoryIT {
 
-    @ParameterizedTest
-    @EnumSource
-    void whatIsNotCompactedIsToldUpToNow(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
-        try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
-                V3Client client = client(own, ClientOptions.defaults())) {
-            assertThat(past(client, "/", Watch.Scope.SUBTREE).told).isEmpty();
-            set(client, "/a/key", "1");
-            set(client, "/a/key", "2");
-            client.write(new Write.Delete("/a/key"));
-            set(client, "/a/key", "3");
-            set(client, "/ab", "no part of it");
-            set(client, "/a/b/c", "4");
-            assertThat(past(client, "/a/key", Watch.Scope.KEY))
-                    .isEqualTo(new Past(
-                            0,
-                            List.of(
-                                    "CREATE /a/key null>1",
-                                    "SET /a/key 1>2",
-                                    "DELETE /a/key 2>null",
-                                    "CREATE /a/key null>3")));
-            long before =
-                    client.write(new Write.DeleteTree("/a")).value().node().modifiedIndex();
-            assertThat(past(client, "/a/key", Watch.Scope.KEY).told).hasSize(5).endsWith("DELETE /a/key 3>null");
+    private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();
 
-            set(client, "/a/key", "5");
-            client.maintenance().compact(before - 1);
-            assertThat(past(client, "/a", Watch.Scope.SUBTREE))
-                    .isEqualTo(new Past(
-                            before - 1,
-                            List.of("DELETE /a/b/c 4>null", "DELETE /a/key 3>null", "CREATE /a/key null>5")));
-            assertThat(past(client, "/ab", Watch.Scope.KEY)).isEqualTo(new Past(before - 1, List.of()));
+    @TempDir
+    private static Path folder;
+
+    private static AutoCloseable member;
+    private static Relay relay;
+    private static V3Client client;
+
+    private final Kind kind;
+
+    KeyHistoryIT(Kind kind) {
+        this.kind = kind;
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void start(Kind kind) throws Exception {
+        if (kind == Kind.REAL) {
+            assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
+            member = RealEtcdCluster.start(folder.resolve("real"), 1);
+        } else {
+            LocalCluster ours =
+                    LocalCluster.open(ClusterFixture.prepare(folder.resolve("ours"), 1), NodeRuntime.find(), _ -> {});
+            member = ours;
+            ours.start();
+            ours.awaitReady(ClusterFixture.PATIENCE);
+        }
+        relay = new Relay(
+                URI.create(V3ClientIT.endpoints(member).getFirst().toString()).getPort());
+        client = connect(ClientOptions.defaults().withListener((_, _, body) -> body.ifPresent(REQUESTS::add)));
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() throws Exception {
+        try (var _ = member;
+                var _ = relay;
+                var _ = client) {
+            member = null;
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void whoMayNotReadAllIsToldWhatHappenedWhereHeMay(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
-        try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
-                V3Client root = client(own, ClientOptions.defaults())) {
-            set(root, "/app/mine/a", "1");
-            set(root, "/app/mine/b", "2");
-            set(root, "/app/other", "3");
-            root.write(new Write.Delete("/app/mine/b"));
-            root.write(new Write.Delete("/app/other"));
-            V3ClientIT.enableAuth(root);
-            Credentials anna = new Credentials("anna", "pass");
-            try (V3Client user = client(own, ClientOptions.defaults().withCredentials(anna))) {
-                assertThat(past(user, "/app/mine/a", Watch.Scope.KEY).told)
-                        .containsExactly("CREATE /app/mine/a null>1");
-                assertThat(past(user, "/", Watch.Scope.SUBTREE).told)
-                        .containsExactly(
-                                "CREATE /app/mine/a null>1", "CREATE /app/mine/b null>2", "DELETE /app/mine/b 2>null");
-                assertThat(past(user, "/app/mine/b", Watch.Scope.KEY).told).hasSize(2);
-                long newest = user.confirm().etcdIndex().orElseThrow();
-                Credentials admin = new Credentials("root", "r");
-                try (V3Client all = client(own, ClientOptions.defaults().withCredentials(admin))) {
-                    all.maintenance().compact(newest);
-                }
-                assertThat(past(user, "/app/mine", Watch.Scope.SUBTREE)).isEqualTo(new Past(newest, List.of()));
+    @Test
+    @Order(1)
+    void anEmptyStoreHasACompleteHistory() throws Exception {
+        assertThat(past(client, "/", Scope.SUBTREE)).isEqualTo(new Past(new Coverage(1, 1, false, true), List.of()));
+    }
+
+    @Test
+    void otherKeysAreNotTransferred() throws Exception {
+        long first = set("/small/a", "1");
+        client.write(new Write.Delete("/small/a"));
+        fill("/other", 20, "x".repeat(20_000));
+        long before = relay.responseBytes();
+        Past directory = past(client, "/small", Scope.SUBTREE);
+        assertThat(directory.changes).containsExactly("CREATE /small/a null>1", "DELETE /small/a 1>null");
+        assertThat(directory.coverage.isExhaustive()).isTrue();
+        assertThat(past(client, "/small/a", Scope.KEY)).isEqualTo(directory);
+        assertThat(client.changes("/small/a", first)).hasSize(2);
+        assertThat(relay.responseBytes() - before).isLessThan(20_000);
+    }
+
+    @Test
+    void aSiblingWithTheSamePrefixIsNotTransferred() throws Exception {
+        set("/web", "1");
+        set("/web/a", "2");
+        set("/web-old/a", "x".repeat(20_000));
+        long before = relay.responseBytes();
+        Past past = past(client, "/web", Scope.SUBTREE);
+        assertThat(past.changes).containsExactly("CREATE /web null>1", "CREATE /web/a null>2");
+        assertThat(past.coverage.isExhaustive()).isTrue();
+        assertThat(relay.responseBytes() - before).isLessThan(20_000);
+    }
+
+    @Test
+    void onlyTheRequestedRevisionsAreSearched() throws Exception {
+        set("/step/a", "1");
+        set("/step/a", "2");
+        long third = set("/step/a", "3");
+        long newest = set("/elsewhere", "");
+        REQUESTS.clear();
+        assertThat(past(client, "/step", Scope.SUBTREE, 2))
+                .isEqualTo(new Past(new Coverage(third, newest, false, true), List.of("SET /step/a 2>3")));
+        assertThat(watches()).singleElement().asString().contains("\"start_revision\":\"" + (third - 1) + "\"");
+        assertThat(past(client, "/step", Scope.SUBTREE, 3).changes)
+                .containsExactly("SET /step/a 1>2", "SET /step/a 2>3");
+    }
+
+    /** etcd sends 1,000 revisions per response, each with the current revision in its header. */
+    @Test
+    void aFullBatchIsNotTakenForTheEnd() throws Exception {
+        fill("/batch/a", 1_001, "");
+        set("/elsewhere", "");
+        Past past = past(client, "/batch", Scope.SUBTREE);
+        assertThat(past.changes).hasSize(1_001);
+        assertThat(past.coverage.isExhaustive()).isTrue();
+        // With the revision before them, these are exactly one batch.
+        past = past(client, "/batch", Scope.SUBTREE, 1_000);
+        assertThat(past.changes).hasSize(999);
+        assertThat(past.coverage.isConfirmed()).isTrue();
+    }
+
+    @Test
+    void silenceIsNotTakenForConfirmation() throws Exception {
+        set("/elsewhere", "");
+        Past past = past(client, "/quiet", Scope.SUBTREE);
+        assertThat(past.changes).isEmpty();
+        // etcd 3.5.13 and later confirm only if the watch happens to be synced before the progress request.
+        String version =
+                client.maintenance().status(client.endpoints().getFirst()).version();
+        if (kind == Kind.OURS || version.startsWith("3.4.")) {
+            assertThat(past.coverage.isConfirmed()).isEqualTo(kind == Kind.OURS);
+        }
+    }
+
+    @Test
+    void aKeyThatWasNeverWrittenNeedsNoWatch() throws Exception {
+        long since = set("/elsewhere", "");
+        set("/elsewhere", "");
+        REQUESTS.clear();
+        assertThat(client.changes("/never", since)).isEmpty();
+        assertThat(watches()).isEmpty();
+        assertThat(REQUESTS).hasSize(3);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void aCompactionEndsTheHistory() throws Exception {
+        long first = set("/a/key", "1");
+        set("/a/key", "2");
+        client.write(new Write.Delete("/a/key"));
+        set("/a/key", "3");
+        set("/ab", "no part of it");
+        long compacted = set("/a/b/c", "4");
+        assertThat(past(client, "/a/key", Scope.KEY).changes)
+                .containsExactly(
+                        "CREATE /a/key null>1", "SET /a/key 1>2", "DELETE /a/key 2>null", "CREATE /a/key null>3");
+        client.write(new Write.DeleteTree("/a"));
+        assertThat(past(client, "/a/key", Scope.KEY).changes).hasSize(5).endsWith("DELETE /a/key 3>null");
+
+        long newest = set("/a/key", "5");
+        client.maintenance().compact(compacted);
+        Coverage rest = new Coverage(compacted + 1, newest, true, true);
+        assertThat(past(client, "/a", Scope.SUBTREE))
+                .isEqualTo(new Past(
+                        rest, List.of("DELETE /a/b/c 4>null", "DELETE /a/key 3>null", "CREATE /a/key null>5")));
+        assertThat(past(client, "/ab", Scope.KEY)).isEqualTo(new Past(rest, List.of()));
+        assertThat(past(client, "/never", Scope.KEY)).isEqualTo(new Past(rest, List.of()));
+        assertThat(past(client, "/a", Scope.SUBTREE, newest - compacted + 1).coverage)
+                .as("starting exactly at the compacted revision")
+                .isEqualTo(rest);
+        assertThatThrownBy(() -> client.changes("/a/b/c", first)).isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aRestrictedUserSeesTheReadableKeys() throws Exception {
+        set("/app/mine/a", "1");
+        set("/app/mine/b", "2");
+        set("/app/other", "3");
+        client.write(new Write.Delete("/app/mine/b"));
+        client.write(new Write.Delete("/app/other"));
+        V3ClientIT.enableAuth(client);
+        try (V3Client user = connect(ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")))) {
+            assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
+            assertThat(past(user, "/app/mine/b", Scope.KEY).changes).hasSize(2);
+            Past all = past(user, "/", Scope.SUBTREE);
+            assertThat(all.changes)
+                    .containsExactly(
+                            "CREATE /app/mine/a null>1", "CREATE /app/mine/b null>2", "DELETE /app/mine/b 2>null");
+            assertThat(all.coverage.isConfirmed()).isTrue();
+        }
+    }
+
+    /** The result of a read: each change with the value before and after it. */
+    private record Past(Coverage coverage, List<String> changes) {}
+
+    private static Past past(V3Client reader, String key, Scope scope) throws Exception {
+        return past(reader, key, scope, KeyHistory.DEFAULT_REVISIONS);
+    }
+
+    private static Past past(V3Client reader, String key, Scope scope, long maxRevisions) throws Exception {
+        List<String> changes = new ArrayList<>();
+        return new Past(reader.past(key, scope, maxRevisions, event -> changes.add(text(event))), changes);
+    }
+
+    private static String text(Event event) {
+        return "%s %s %s>%s"
+                .formatted(
+                        event.action(),
+                        event.node().key(),
+                        event.prevNode().flatMap(KeyNode::value).orElse(null),
+                        event.node().value().orElse(null));
+    }
+
+    private static List<String> watches() {
+        return REQUESTS.stream().filter(body -> body.contains("create_request")).toList();
+    }
+
+    private static long set(String key, String value) throws Exception {
+        return client.write(new Write.Set(key, value, Ttl.NONE)).value().node().modifiedIndex();
+    }
+
+    private static void fill(String key, int revisions, String value) throws Exception {
+        Callable<Long> put = () -> set(key, value);
+        try (ExecutorService writers = Executors.newFixedThreadPool(16)) {
+            for (Future<Long> done : writers.invokeAll(Collections.nCopies(revisions, put))) {
+                done.get();
             }
         }
     }
 
-    /** What was told: each change with the value before and after it. */
-    private record Past(long compacted, List<String> told) {}
-
-    private static Past past(V3Client client, String key, Watch.Scope scope) throws Exception {
-        List<String> told = new ArrayList<>();
-        long compacted = client.past(
-                key,
-                scope,
-                event -> told.add("%s %s %s>%s"
-                        .formatted(
-                                event.action(),
-                                event.node().key(),
-                                event.prevNode().flatMap(KeyNode::value).orElse(null),
-                                event.node().value().orElse(null))));
-        return new Past(compacted, told);
-    }
-
-    private static Event set(V3Client client, String key, String value) throws Exception {
-        return client.write(new Write.Set(key, value, Ttl.NONE)).value();
-    }
-
-    private static V3Client client(AutoCloseable own, ClientOptions options) {
-        return new V3Client(V3ClientIT.endpoints(own), options);
+    private static V3Client connect(ClientOptions options) {
+        return new V3Client(List.of(Endpoint.parse("http://127.0.0.1:" + relay.port())), options);
     }
 }

@@ -51,7 +51,8 @@ class MaintenanceIT {
             assertThat(full.bytes()).isGreaterThan(4_000_000);
 
             maintenance.compact(newest);
-            assertThat(client.past("/big", Watch.Scope.KEY, _ -> {})).isEqualTo(newest);
+            assertThat(client.past("/big", Watch.Scope.KEY, _ -> {}))
+                    .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
             refused(() -> maintenance.compact(newest), ErrorCode.EVENT_INDEX_CLEARED);
             for (Endpoint member : members) {
                 ClusterFixture.await("it is forgotten and given back", ClusterFixture.PATIENCE, () -> {

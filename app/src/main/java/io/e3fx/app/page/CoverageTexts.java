@@ -1,0 +1,24 @@
+package io.e3fx.app.page;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.KeyHistory.Coverage;
+
+/** Describes how much of the history was searched. */
+public final class CoverageTexts {
+
+    private CoverageTexts() {}
+
+    /** What may be missing from the result; empty if the whole history was read. */
+    public static String sentence(Coverage coverage, Texts texts) {
+        String first = Texts.number(coverage.firstRevision());
+        return texts.join(
+                coverage.hasOlder() ? texts.get("past.searched", first, Texts.number(coverage.lastRevision())) : "",
+                coverage.isCompacted() ? texts.get("past.since", Texts.number(coverage.firstRevision() - 1)) : "",
+                coverage.isConfirmed() ? "" : texts.get("past.unconfirmed"));
+    }
+
+    /** The label of the button that extends the search. */
+    public static String action(Coverage coverage, Texts texts) {
+        return texts.get(coverage.hasOlder() ? "past.further" : "past.again");
+    }
+}

@@ -76,6 +76,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private final Label hint;
     private final ToggleButton watch = new ToggleButton();
     private final Button further = new Button();
+    private final HBox footer = new HBox(past, further);
     private String followed = "";
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -101,6 +102,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         }
         setTop(bar(model));
         setCenter(split);
+        buildFooter(model);
         subscriptions.add(
                 sceneProperty().subscribe(scene -> model.watchedProperty().set(scene != null)));
         subscriptions.add(model.stateProperty().subscribe(this::show));
@@ -153,6 +155,14 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         watch.setMinWidth(ToggleButton.USE_PREF_SIZE);
         watch.getStyleClass().add(Styles.SMALL);
         watch.setOnAction(_ -> actions.mark(followed));
+        HBox bar = new HBox(place, Nodes.spacer(), watch, pause, chosen);
+        bar.setAlignment(Pos.CENTER_LEFT);
+        bar.getStyleClass().add("tool-head");
+        return bar;
+    }
+
+    /** Says how far back the list goes. */
+    private void buildFooter(EventsViewModel model) {
         further.setId("events-further");
         further.setTooltip(new Tooltip(texts.get("past.further.cost")));
         further.setMinWidth(Button.USE_PREF_SIZE);
@@ -161,10 +171,9 @@ public final class EventsView extends BorderPane implements AutoCloseable {
             focus();
             model.lookFurther();
         });
-        HBox bar = new HBox(place, past, further, Nodes.spacer(), watch, pause, chosen);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-head");
-        return bar;
+        footer.setAlignment(Pos.CENTER_LEFT);
+        footer.getStyleClass().add("tool-head");
+        setBottom(footer);
     }
 
     private void buildTable() {
@@ -237,6 +246,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         place.setText(texts.get(
                 state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
         past.setText(state.isCut() ? texts.get("events.cut", EventRing.MOST) : text(state.past()));
+        Nodes.show(footer, !past.getText().isEmpty());
         if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
             further.setText(CoverageTexts.action(coverage, texts));
             Nodes.show(further, !state.isCut() && !coverage.isExhaustive());

@@ -11,30 +11,51 @@ import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.messages.KeyValue;
-import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A watch that reports directories, too, although the API has none: a directory exists from its first key to its last. It
  * reports only directories that a caller has seen.
+ *
+ * <p>It sends no request per event. A leased key is reported with its lease ID and without a TTL. Deletes that may have
+ * emptied a directory are checked in batches, and events are held back until that check is done, so that a watch that
+ * resumes after the last delivered event misses nothing.
  */
 final class ChangeStream implements WatchStream {
+
+    /** The pause between two checks for empty directories. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    /** Ends that pause early, to bound the events that are held back. */
+    private static final long MAX_HELD_BYTES = 4 << 20;
 
     private final V3Calls calls;
     private final Set<String> directories;
     private final V3Calls.Opened<WatchResponse> opened;
     private final Reply<Watch> start;
     private final Deque<Event> ready = new ArrayDeque<>();
+    private final EmptyDirectories emptied;
+
+    /** A read of the next response that is in progress on another thread. */
+    private @Nullable Future<Optional<WatchResponse>> readAhead;
+
+    private long nextCheckNanos = System.nanoTime();
+    private long heldBytes;
+    private long revision;
     private boolean isPart;
 
     /**
@@ -48,6 +69,7 @@ final class ChangeStream implements WatchStream {
         this.directories = directories;
         this.opened = opened;
         this.start = start;
+        this.emptied = new EmptyDirectories(calls, directories);
     }
 
     @Override
@@ -58,15 +80,63 @@ final class ChangeStream implements WatchStream {
     @Override
     public Optional<Event> next() throws EtcdException, InterruptedException {
         // A caller that goes on behind half a revision would miss the rest of it.
-        while (ready.isEmpty() || isPart) {
-            Optional<WatchResponse> response = response();
+        while (ready.isEmpty() || isPart || emptied.hasCandidates()) {
+            if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
+                ready.addAll(emptied.remove(revision));
+                nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
+                continue;
+            }
+            Optional<WatchResponse> response = readAhead == null ? response() : finish(readAhead);
             if (response.isEmpty()) {
                 return Optional.empty();
             }
             take(response.get());
-            isPart = response.get().getFragment();
         }
+        heldBytes = 0;
         return Optional.of(ready.remove());
+    }
+
+    /** Waits for another response, but only until the next check is due. */
+    private boolean respondsBeforeCheck() throws InterruptedException {
+        long waitNanos = nextCheckNanos - System.nanoTime();
+        if (waitNanos <= 0 || heldBytes > MAX_HELD_BYTES) {
+            return false;
+        }
+        if (readAhead == null) {
+            FutureTask<Optional<WatchResponse>> task = new FutureTask<>(this::response);
+            Thread.startVirtualThread(task);
+            readAhead = task;
+        }
+        try {
+            var _ = readAhead.get(waitNanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException _) {
+            // finish() throws it.
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (InterruptedException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Optional<WatchResponse> finish(Future<Optional<WatchResponse>> read)
+            throws EtcdException, InterruptedException {
+        readAhead = null;
+        try {
+            return read.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof EtcdException failure) {
+                throw failure;
+            }
+            close();
+            Attempt attempt = Attempt.of(start.endpoint(), new IOException(e.getCause()));
+            throw new UnavailableException(List.of(attempt), e);
+        } catch (InterruptedException e) {
+            close();
+            throw e;
+        }
     }
 
     /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
@@ -121,90 +191,33 @@ final class ChangeStream implements WatchStream {
         }
     }
 
-    private void take(WatchResponse response) throws EtcdException, InterruptedException {
+    private void take(WatchResponse response) throws EtcdException {
         check(response);
-        KeyExpirations leases = new KeyExpirations(calls);
-        Set<String> smaller = new LinkedHashSet<>();
-        long revision = 0;
+        isPart = response.getFragment();
+        heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {
-            revision = event.getKv().getModRevision();
+            revision = Math.max(revision, event.getKv().getModRevision());
             String path = calls.path(event.getKv().getKey());
             if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
-                smaller.add(KeyNames.directory(path));
+                emptied.deleted(path);
             } else {
-                noteDirectories(path, revision);
+                noteDirectories(path, event.getKv().getModRevision());
             }
             boolean isShownAsDirectory = directories.contains(path);
             if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
                 continue;
             }
-            ready.add(Pairs.event(
-                    isShownAsDirectory ? KeyNames.own(path) : path,
-                    event,
-                    leases.left(event.getKv().getLease())));
-        }
-        for (String directory : smaller) {
-            dropEmpty(directory, revision);
+            ready.add(Pairs.event(isShownAsDirectory ? KeyNames.own(path) : path, event, Optional.empty()));
         }
     }
 
-    private void noteDirectories(String path, long revision) {
+    private void noteDirectories(String path, long createRevision) {
         String directory = KeyNames.directory(path);
         if (!directory.equals(KeyNames.ROOT) && !directories.contains(directory)) {
-            noteDirectories(directory, revision);
+            noteDirectories(directory, createRevision);
             directories.add(directory);
-            ready.add(new Event(Action.CREATE, Pairs.directory(directory, revision), Optional.empty()));
+            ready.add(new Event(Action.CREATE, Pairs.directory(directory, createRevision), Optional.empty()));
         }
-    }
-
-    private void dropEmpty(String smaller, long revision) throws EtcdException, InterruptedException {
-        for (String directory = smaller;
-                directories.contains(directory) && isEmpty(directory);
-                directory = KeyNames.directory(directory)) {
-            directories.remove(directory);
-            ready.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
-            Optional<KeyValue> own = own(directory);
-            if (own.isPresent()) {
-                KeyValue now = own.get().toBuilder().setModRevision(revision).build();
-                Optional<Duration> left = new KeyExpirations(calls).left(now.getLease());
-                ready.add(new Event(Action.SET, Pairs.key(directory, now, left), Optional.empty()));
-                return;
-            }
-        }
-    }
-
-    private boolean isEmpty(String directory) throws EtcdException, InterruptedException {
-        for (ByteRange range : calls.readableOf(ByteRange.below(KeyNames.prefix(directory)))) {
-            if (!calls.ask(V3Method.RANGE, first(range)).value().getKvsList().isEmpty()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static RangeRequest first(ByteRange range) {
-        return RangeRequest.newBuilder()
-                .setKey(range.key())
-                .setRangeEnd(range.rangeEnd())
-                .setLimit(1)
-                .setKeysOnly(true)
-                .build();
-    }
-
-    private Optional<KeyValue> own(String directory) throws EtcdException, InterruptedException {
-        List<ByteRange> own = calls.readableOf(ByteRange.only(KeyNames.key(directory)));
-        return own.isEmpty()
-                ? Optional.empty()
-                : calls
-                        .ask(
-                                V3Method.RANGE,
-                                RangeRequest.newBuilder()
-                                        .setKey(KeyNames.key(directory))
-                                        .build())
-                        .value()
-                        .getKvsList()
-                        .stream()
-                        .findFirst();
     }
 
     @Override

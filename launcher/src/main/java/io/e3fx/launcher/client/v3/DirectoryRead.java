@@ -4,13 +4,9 @@ import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Reply;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import io.e3fx.messages.RequestOp;
-import io.e3fx.messages.ResponseOp;
-import io.e3fx.messages.TxnRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,12 +14,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the children of a directory at one revision, page by page. After the first key of a child directory it goes on at
- * that directory's end, so it does not read what is below. Used once, by one thread.
+ * Reads the children of a directory page by page, at one revision unless that is compacted. Used once, by one thread.
+ *
+ * <p>Whatever the limit, etcd walks its index to the end of the range to compute {@code count}. So large subdirectories
+ * are skipped with one small page each, but many small ones are read through in large pages.
  */
 final class DirectoryRead {
 
-    /** The first page is small, because it may lie in a child directory; pages grow while each of their keys is a child. */
+    /** Small, because the page may lie in a subdirectory. */
     private static final int FIRST_PAGE = 100;
 
     private static final int LARGEST_PAGE = 10_000;
@@ -31,10 +29,14 @@ final class DirectoryRead {
     /** Values may be large. */
     private static final int LARGEST_PAGE_OF_VALUES = 200;
 
-    /** Up to so many keys get their values in any case, by one transaction, which has 128 parts at most. */
+    /** A directory with up to this many keys is listed with values, even if the listing does not require them. */
     private static final int FEW = 100;
 
+    /** Reading a key costs etcd about as much CPU time as counting this many. */
+    private static final int READ_TO_COUNT_COST = 16;
+
     private final V3Calls calls;
+    private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
     private final Set<String> directories;
@@ -42,11 +44,11 @@ final class DirectoryRead {
     /** Keys that may be directories, too: the keys so far do not tell. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
-    /** Keys whose values are not known, as long as there are few. */
+    /** Keys whose values are yet to be read. */
     private final List<KeyValue> few = new ArrayList<>();
 
     private boolean areMany;
-    private long revision;
+    private boolean hasValuesInPages;
     private long bytes;
     private int count;
 
@@ -57,10 +59,11 @@ final class DirectoryRead {
      */
     DirectoryRead(V3Calls calls, Listing listing, Set<String> directories, long revision) {
         this.calls = calls;
+        this.reader = new RangeReader(calls, revision);
         this.leases = new KeyExpirations(calls);
         this.listing = listing;
         this.directories = directories;
-        this.revision = revision;
+        this.hasValuesInPages = listing.wantsValues();
     }
 
     /** How many children were found. */
@@ -72,66 +75,60 @@ final class DirectoryRead {
     void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
         ByteString next = range.from();
         int limit = FIRST_PAGE;
+        long unread = 0;
         boolean hasMore = true;
         while (hasMore && range.and(range.startingAt(next)).isPresent()) {
-            Reply<RangeResponse> reply = calls.ask(V3Method.RANGE, page(range.startingAt(next), limit));
-            RangeResponse page = reply.value();
-            revision = revision == 0 ? page.getHeader().getRevision() : revision;
+            RangeResponse page = reader.read(RangeReader.request(range.startingAt(next))
+                    .setKeysOnly(!hasValuesInPages)
+                    .setLimit(hasValuesInPages ? Math.min(limit, LARGEST_PAGE_OF_VALUES) : limit));
             bytes += page.getSerializedSize();
             listing.received(bytes);
-            int used = 0;
+            boolean endsInSubdirectory = false;
             for (KeyValue pair : page.getKvsList()) {
-                ByteString key = pair.getKey();
-                if (ByteRange.ORDER.compare(key, next) < 0) {
-                    continue; // In a directory that was found before.
-                }
-                used++;
-                int end = endOfName(key, prefix.size());
-                if (end < 0) {
-                    found(key);
-                    undecided.push(pair);
-                    next = ByteRange.after(key);
-                } else {
-                    ByteString name = key.substring(0, end);
-                    found(name);
-                    directory(name);
-                    next = ByteRange.below(key.substring(0, end + 1)).end();
+                if (ByteRange.ORDER.compare(pair.getKey(), next) >= 0) {
+                    int end = endOfName(pair.getKey(), prefix.size());
+                    endsInSubdirectory = end >= 0;
+                    next = take(pair, end);
                 }
             }
+            long skipped = unread - page.getCount();
+            boolean isWorthSkipping = unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount();
+            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, LARGEST_PAGE);
+            if (endsInSubdirectory && !isWorthSkipping) {
+                // Large pages must not carry the values of subdirectories.
+                hasValuesInPages = false;
+            }
+            unread = page.getCount() - page.getKvsCount();
             hasMore = page.getMore();
-            limit = used < page.getKvsCount() ? FIRST_PAGE : Math.min(limit * 10, LARGEST_PAGE);
         }
         found(ByteString.EMPTY);
     }
 
-    /** Hands over what was held back. */
+    /** Reads the values of the keys that were held back, and passes them on. */
     void end() throws EtcdException, InterruptedException {
-        if (!few.isEmpty()) {
-            TxnRequest.Builder questions = TxnRequest.newBuilder();
-            for (KeyValue pair : few) {
-                questions.addSuccess(RequestOp.newBuilder()
-                        .setRequestRange(
-                                RangeRequest.newBuilder().setKey(pair.getKey()).setRevision(revision)));
+        List<RangeRequest.Builder> requests = few.stream()
+                .map(pair -> RangeRequest.newBuilder().setKey(pair.getKey()))
+                .toList();
+        few.clear();
+        for (RangeResponse response : reader.readAll(requests)) {
+            for (KeyValue pair : response.getKvsList()) {
+                tell(pair);
             }
-            for (ResponseOp answer :
-                    calls.ask(V3Method.READING_TXN, questions.build()).value().getResponsesList()) {
-                for (KeyValue pair : answer.getResponseRange().getKvsList()) {
-                    tell(pair);
-                }
-            }
-            few.clear();
         }
     }
 
-    private RangeRequest page(ByteRange rest, int limit) {
-        int largest = listing.wantsValues() ? LARGEST_PAGE_OF_VALUES : LARGEST_PAGE;
-        return RangeRequest.newBuilder()
-                .setKey(rest.key())
-                .setRangeEnd(rest.rangeEnd())
-                .setRevision(revision)
-                .setKeysOnly(!listing.wantsValues())
-                .setLimit(Math.min(limit, largest))
-                .build();
+    /** Takes the first key of a child, and returns the first possible key after that child. */
+    private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
+        ByteString key = pair.getKey();
+        if (endOfName < 0) {
+            found(key);
+            undecided.push(pair);
+            return ByteRange.after(key);
+        }
+        ByteString name = key.substring(0, endOfName);
+        found(name);
+        directory(name);
+        return ByteRange.below(key.substring(0, endOfName + 1)).end();
     }
 
     private int endOfName(ByteString key, int from) {
@@ -162,13 +159,15 @@ final class DirectoryRead {
 
     private void key(KeyValue pair) throws EtcdException, InterruptedException {
         count++;
-        if (listing.wantsValues()) {
+        if (hasValuesInPages) {
             tell(pair);
         } else if (areMany) {
             listing.child(Pairs.withoutValue(calls.path(pair.getKey()), pair));
         } else {
             few.add(pair);
-            if (few.size() > FEW) {
+            if (few.size() > FEW && listing.wantsValues()) {
+                end();
+            } else if (few.size() > FEW) {
                 areMany = true;
                 for (KeyValue one : few) {
                     listing.child(Pairs.withoutValue(calls.path(one.getKey()), one));

@@ -1,13 +1,10 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.KeyValue;
-import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,6 +26,7 @@ final class SubtreeRead {
     private static final int PAGE_BYTES = 1 << 20;
 
     private final V3Calls calls;
+    private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
 
@@ -36,12 +34,12 @@ final class SubtreeRead {
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private ByteString previous = ByteString.EMPTY;
-    private long revision;
     private long bytes;
     private boolean isEmpty = true;
 
     SubtreeRead(V3Calls calls, Listing listing) {
         this.calls = calls;
+        this.reader = new RangeReader(calls, 0);
         this.leases = new KeyExpirations(calls);
         this.listing = listing;
     }
@@ -61,7 +59,9 @@ final class SubtreeRead {
         long limit = FIRST_PAGE;
         boolean hasMore = true;
         while (hasMore) {
-            RangeResponse page = page(range.startingAt(next), limit);
+            RangeResponse page = reader.read(RangeReader.request(range.startingAt(next))
+                    .setKeysOnly(!listing.wantsValues())
+                    .setLimit(limit));
             bytes += page.getSerializedSize();
             listing.received(bytes);
             for (KeyValue pair : page.getKvsList()) {
@@ -73,28 +73,6 @@ final class SubtreeRead {
             limit = Math.clamp(limit, 1, LARGEST_PAGE);
         }
         settle(ByteString.EMPTY);
-    }
-
-    private RangeResponse page(ByteRange rest, long limit) throws EtcdException, InterruptedException {
-        RangeRequest.Builder question = RangeRequest.newBuilder()
-                .setKey(rest.key())
-                .setRangeEnd(rest.rangeEnd())
-                .setRevision(revision)
-                .setKeysOnly(!listing.wantsValues())
-                .setLimit(limit);
-        RangeResponse page;
-        try {
-            page = calls.ask(V3Method.RANGE, question.build()).value();
-        } catch (RefusedException refused) {
-            if (revision == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
-                throw refused;
-            }
-            // The cluster has compacted this revision meanwhile.
-            revision = 0;
-            page = calls.ask(V3Method.RANGE, question.setRevision(0).build()).value();
-        }
-        revision = revision == 0 ? page.getHeader().getRevision() : revision;
-        return page;
     }
 
     private void take(KeyValue pair, int depth) throws EtcdException, InterruptedException {

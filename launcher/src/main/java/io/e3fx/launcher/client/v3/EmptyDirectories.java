@@ -1,0 +1,114 @@
+package io.e3fx.launcher.client.v3;
+
+import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Finds the shown directories that deletes have emptied. A directory that had n keys when it was counted is not counted
+ * again until n keys were deleted from it. Confined to one thread.
+ */
+final class EmptyDirectories {
+
+    private final V3Calls calls;
+    private final Set<String> shown;
+
+    /** Lower bounds: a count may already reflect deletes that the watch has yet to deliver. */
+    private final Map<String, Long> minKeys = new HashMap<>();
+
+    /** Subdirectories come before their parents. */
+    private final Set<String> candidates = new TreeSet<>(Comparator.reverseOrder());
+
+    EmptyDirectories(V3Calls calls, Set<String> shown) {
+        this.calls = calls;
+        this.shown = shown;
+    }
+
+    /** Records the delete of a key. Sends no request. */
+    void deleted(String path) {
+        for (String directory = KeyNames.directory(path);
+                !directory.equals(KeyNames.ROOT);
+                directory = KeyNames.directory(directory)) {
+            Long left = minKeys.computeIfPresent(directory, (_, keys) -> keys > 1 ? keys - 1 : null);
+            if (left == null && shown.contains(directory)) {
+                candidates.add(directory);
+            }
+        }
+    }
+
+    /** Whether a directory may have become empty since the last {@link #remove}. */
+    boolean hasCandidates() {
+        return !candidates.isEmpty();
+    }
+
+    /**
+     * Counts the keys of the candidates, and removes the empty ones from the shown directories.
+     *
+     * @return a delete for each of them, followed by the key of the same name if there is one
+     */
+    List<Event> remove(long revision) throws EtcdException, InterruptedException {
+        RangeReader reader = new RangeReader(calls, 0);
+        Map<String, List<RangeResponse>> counts =
+                read(reader, List.copyOf(candidates), directory -> ByteRange.below(KeyNames.prefix(directory)), true);
+        List<String> empty = new ArrayList<>();
+        for (String directory : candidates) {
+            long keys = counts.getOrDefault(directory, List.of()).stream()
+                    .mapToLong(RangeResponse::getCount)
+                    .sum();
+            if (keys > 0) {
+                minKeys.put(directory, keys);
+            } else {
+                empty.add(directory);
+            }
+        }
+        Map<String, List<RangeResponse>> sameName =
+                read(reader, empty, directory -> ByteRange.only(KeyNames.key(directory)), false);
+        List<Event> events = new ArrayList<>();
+        for (String directory : empty) {
+            shown.remove(directory);
+            events.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
+            sameName.getOrDefault(directory, List.of()).stream()
+                    .flatMap(response -> response.getKvsList().stream())
+                    .forEach(pair -> events.add(uncovered(directory, pair, revision)));
+        }
+        candidates.clear();
+        return events;
+    }
+
+    private static Event uncovered(String path, KeyValue pair, long revision) {
+        KeyValue now = pair.toBuilder().setModRevision(revision).build();
+        return new Event(Action.SET, Pairs.key(path, now, Optional.empty()), Optional.empty());
+    }
+
+    /** Reads the permitted parts of one range per directory. */
+    private Map<String, List<RangeResponse>> read(
+            RangeReader reader, List<String> directories, Function<String, ByteRange> range, boolean isCountOnly)
+            throws EtcdException, InterruptedException {
+        List<String> owners = new ArrayList<>();
+        List<RangeRequest.Builder> requests = new ArrayList<>();
+        for (String directory : directories) {
+            for (ByteRange part : calls.readableOf(range.apply(directory))) {
+                owners.add(directory);
+                requests.add(RangeReader.request(part).setCountOnly(isCountOnly));
+            }
+        }
+        List<RangeResponse> responses = reader.readAll(requests);
+        Map<String, List<RangeResponse>> byDirectory = new HashMap<>();
+        for (int i = 0; i < owners.size(); i++) {
+            byDirectory.computeIfAbsent(owners.get(i), _ -> new ArrayList<>()).add(responses.get(i));
+        }
+        return byDirectory;
+    }
+}

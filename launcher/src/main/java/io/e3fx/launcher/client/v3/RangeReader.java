@@ -1,0 +1,92 @@
+package io.e3fx.launcher.client.v3;
+
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one. Confined to one
+ * thread.
+ */
+final class RangeReader {
+
+    /** The default of etcd's {@code --max-txn-ops}. The API does not report the actual limit. */
+    private static final int DEFAULT_MAX_TXN_OPS = 128;
+
+    private final V3Calls calls;
+    private long revision;
+    private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
+
+    /** A revision of 0 stands for that of the first response. */
+    RangeReader(V3Calls calls, long revision) {
+        this.calls = calls;
+        this.revision = revision;
+    }
+
+    /** A request for all keys of a range. */
+    static RangeRequest.Builder request(ByteRange range) {
+        return RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd());
+    }
+
+    RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
+        while (true) {
+            try {
+                RangeResponse response = calls.ask(
+                                V3Method.RANGE, request.setRevision(revision).build())
+                        .value();
+                revision = revision == 0 ? response.getHeader().getRevision() : revision;
+                return response;
+            } catch (RefusedException refused) {
+                skipCompaction(refused);
+            }
+        }
+    }
+
+    /** Reads in as few transactions as the cluster accepts. The responses are in the order of the requests. */
+    List<RangeResponse> readAll(List<RangeRequest.Builder> requests) throws EtcdException, InterruptedException {
+        List<RangeResponse> responses = new ArrayList<>();
+        int done = 0;
+        while (done < requests.size()) {
+            int size = Math.min(maxTxnOps, requests.size() - done);
+            try {
+                responses.addAll(transaction(requests.subList(done, done + size)));
+                done += size;
+            } catch (RefusedException refused) {
+                if (size > 1 && refused.error().message().contains("too many operations")) {
+                    maxTxnOps = size / 2;
+                } else {
+                    skipCompaction(refused);
+                }
+            }
+        }
+        return responses;
+    }
+
+    private List<RangeResponse> transaction(List<RangeRequest.Builder> requests)
+            throws EtcdException, InterruptedException {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (RangeRequest.Builder request : requests) {
+            txn.addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
+        }
+        TxnResponse response = calls.ask(V3Method.READING_TXN, txn.build()).value();
+        revision = revision == 0 ? response.getHeader().getRevision() : revision;
+        return response.getResponsesList().stream()
+                .map(op -> op.getResponseRange())
+                .toList();
+    }
+
+    /** Moves to the current revision after a compaction, and rethrows any other error. */
+    private void skipCompaction(RefusedException refused) throws RefusedException {
+        if (revision == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+            throw refused;
+        }
+        revision = 0;
+    }
+}

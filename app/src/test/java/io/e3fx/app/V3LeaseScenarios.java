@@ -87,6 +87,20 @@ abstract class V3LeaseScenarios extends V3Window {
         assertThat(ask("range", range)).contains("\"lease\"");
     }
 
+    @Test
+    void theTtlOfAKeyThatArrivesByTheWatchIsRead() {
+        assertThat(curl().ask("lease/grant", "{\"ID\":\"7\",\"TTL\":\"9000\"}")).contains("TTL");
+        put("/session/one", "1");
+        connect();
+        driver.reveal("/session/one");
+        driver.await("no lease yet", () -> timeLeft().equals("Permanent"));
+        putOn("7", "/session/one");
+        driver.await("in the details", () -> timeLeft().startsWith("2") && driver.isUsable("#ttl-more-60"));
+        driver.await("in the tree", () -> driver.count(".ttl") > 0);
+        put("/session/one", "2");
+        driver.await("detached", () -> timeLeft().equals("Permanent") && driver.count(".ttl") == 0);
+    }
+
     /** There are {@code /session/900} and {@code /session/300}, which end after so many seconds. */
     final void extendAndKeepWhatEnds(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));

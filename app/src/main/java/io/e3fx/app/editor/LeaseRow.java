@@ -5,6 +5,7 @@ import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,9 +29,10 @@ final class LeaseRow extends PropertyLine {
     private final InstantSource clock;
     private final Consumer<? super Lease> read;
     private final Hyperlink link;
-    private Optional<String> key = Optional.empty();
+    private Optional<KeyNode> key = Optional.empty();
     private Optional<Lease> lease = Optional.empty();
     private Instant next = Instant.MAX;
+    private Instant earliest = Instant.MIN;
 
     /**
      * Shows nothing yet.
@@ -58,21 +60,23 @@ final class LeaseRow extends PropertyLine {
     }
 
     /** Shows the lease of this key; of none nothing. */
-    void show(Optional<String> newKey) {
-        if (!newKey.equals(key)) {
-            found(Optional.empty());
-        }
+    void show(Optional<KeyNode> newKey) {
+        boolean isSameKey = newKey.map(KeyNode::key).equals(key.map(KeyNode::key));
+        boolean isSameLease = newKey.map(KeyNode::lease).equals(key.map(KeyNode::lease));
         key = newKey;
-        next = key.isPresent() ? Instant.MIN : Instant.MAX;
-        if (key.isEmpty()) {
+        if (!isSameKey || !isSameLease) {
             reading.cancel();
+            found(Optional.empty());
+            // A key that gets a new lease with every put must not cost a request per put.
+            next = isSameKey ? earliest : Instant.MIN;
         }
     }
 
     /** Asks again when it is time to. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
-            String asked = key.get();
+            String asked = key.get().key();
+            earliest = clock.instant().plus(SHORTEST_INTERVAL);
             next = Instant.MAX;
             reading.run(() -> leases.ofKey(asked), answer -> {
                 next = clock.instant().plus(answer.map(this::interval).orElse(INTERVAL));

@@ -155,16 +155,15 @@ public final class TtlPane extends VBox implements AutoCloseable {
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.key().equals(node.key())).isEmpty();
-        boolean isNewTime = isOther || !shown.flatMap(KeyNode::expiration).equals(node.expiration());
+        boolean isNewTime = !model.keepsTtl(node)
+                && (isOther
+                        || node.expiration().isEmpty()
+                        || !shown.flatMap(KeyNode::expiration).equals(node.expiration()));
         shown = Optional.of(node);
         model.show(node);
         if (isOther) {
             typed.clear();
         }
-        boolean isTimed = node.expiration().isPresent();
-        Nodes.show(timeBar, isTimed);
-        Nodes.show(expiresRow, isTimed);
-        Nodes.show(steps, isTimed);
         Nodes.show(remove, node.expires());
         if (isNewTime) {
             wholeTime = node.expiration()
@@ -172,12 +171,15 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElse(Duration.ZERO);
             showEnd(node.expiration());
         }
-        leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires).map(KeyNode::key)));
+        leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires)));
         tick();
     }
 
     private void showEnd(Optional<Instant> newEnd) {
         end = newEnd;
+        Nodes.show(timeBar, end.isPresent());
+        Nodes.show(expiresRow, end.isPresent());
+        Nodes.show(steps, end.isPresent());
         end.map(time -> time.atZone(ZoneId.systemDefault())).ifPresent(time -> {
             boolean isToday = time.toLocalDate().equals(LocalDate.ofInstant(clock.instant(), time.getZone()));
             expires.setText((isToday ? TODAY : LATER).format(time));

@@ -76,13 +76,21 @@ public final class TtlViewModel {
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.key().equals(node.key())).isEmpty();
-        if (!shown.equals(Optional.of(node))) {
+        if (!shown.equals(Optional.of(node)) && !keepsTtl(node)) {
             expiration = node.expiration();
         }
         shown = Optional.of(node);
         if (isOther) {
             outcome.set(new Outcome.Fine());
         }
+    }
+
+    /** Whether this version of the shown key has no TTL of its own, but is still on the same lease. */
+    boolean keepsTtl(KeyNode node) {
+        return node.lease() != 0
+                && node.expiration().isEmpty()
+                && shown.filter(before -> before.key().equals(node.key()) && before.lease() == node.lease())
+                        .isPresent();
     }
 
     /** The lease of the shown key was renewed. */

@@ -45,16 +45,15 @@ final class ChildRow extends ColumnsLine {
         name.setText(entry.name());
         name.setGraphic(entry.isDirectory() ? directory : key);
         value().setText(entry.glance());
-        ttl.setText(entry.expiration()
-                .map(end -> Durations.text(Duration.between(clock.instant(), end)))
-                .orElse(""));
+        Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
+        ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
         modified.setText(entry.hasIndexes() ? Texts.number(entry.modifiedIndex()) : "");
         setAccessibleText(texts.get(
                 "directory.row.accessible",
                 texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
                 entry.name(),
                 entry.glance(),
-                ttl.getText().isEmpty() ? "" : texts.get("tree.line.time", ttl.getText())));
+                KeyCell.spokenTtl(texts, entry, time.orElse(""))));
     }
 
     Optional<TreeEntry> entry() {

@@ -227,19 +227,27 @@ final class KeyCell extends HBox {
         int to = span.map(Filter.Span::to).orElse(shownName.length());
         showName(shownName.substring(0, from), shownName.substring(from, to), shownName.substring(to));
         preview.setText(entry.glance());
-        badge.setText(time.isEmpty() ? end : time);
+        badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
         Nodes.show(badge, !badge.getText().isEmpty());
         setAccessibleText(texts.get(
                 "tree.line.accessible",
                 texts.get(kind(now.state())),
                 shownName,
                 end.isEmpty() ? "" : texts.get("tree.line.count", end),
-                time.isEmpty() ? "" : texts.get("tree.line.time", time),
+                spokenTtl(texts, entry, time),
                 KeyPaths.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
                 texts.get("tree.line.level", now.depth() + 1),
                 host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
                 host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
                 host.isWatched(entry.key()) ? texts.get("tree.line.watched") : ""));
+    }
+
+    /** The part of a row's accessible text that says when it expires. */
+    static String spokenTtl(Texts texts, TreeEntry entry, String time) {
+        if (entry.hasUnknownTtl()) {
+            return ", " + texts.get("details.lease");
+        }
+        return time.isEmpty() ? "" : texts.get("tree.line.time", time);
     }
 
     private static String kind(TreeLine.State state) {

@@ -273,7 +273,7 @@ public final class KeyTree {
             if (change.isRemoval()) {
                 next = children.minus(child);
             } else if (slash < 0) {
-                next = children.plus(change.entry());
+                next = children.plus(present.map(change.entry()::withTtlOf).orElse(change.entry()));
             } else {
                 next = children.plus(TreeEntry.directory(child, change.modifiedIndex()));
             }

@@ -278,6 +278,7 @@ public final class KeyTreeViewModel {
         if (!events.isEmpty()) {
             KeyTree.Step step = tree.get().apply(events);
             tree.set(step.tree());
+            events.forEach(event -> rereads.changed(event.node().key()));
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
             if (tree.get().directory(top).isEmpty() && !contents.remarked().contains(top)) {

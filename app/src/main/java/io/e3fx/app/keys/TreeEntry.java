@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param key the whole path
  * @param isDirectory whether it is a directory
  * @param glance the beginning of the value in one line; empty for directories
- * @param expiration when the cluster removes it
+ * @param expiration when the cluster removes it, if that is known
+ * @param lease the ID of its v3 lease; 0: none
  * @param modifiedIndex the index of its last change
  * @param createdIndex the index at which it was made
  */
@@ -22,6 +23,7 @@ public record TreeEntry(
         boolean isDirectory,
         String glance,
         Optional<Instant> expiration,
+        long lease,
         long modifiedIndex,
         long createdIndex) {
 
@@ -35,13 +37,26 @@ public record TreeEntry(
                 node.isDirectory(),
                 node.value().map(TreeEntry::glance).orElse(""),
                 node.expiration(),
+                node.lease(),
                 node.modifiedIndex(),
                 node.createdIndex());
     }
 
     /** A directory of which nothing is known but that it is there. */
     static TreeEntry directory(String key, long createdIndex) {
-        return new TreeEntry(key, true, "", Optional.empty(), createdIndex, createdIndex);
+        return new TreeEntry(key, true, "", Optional.empty(), 0, createdIndex, createdIndex);
+    }
+
+    /** Whether it has a lease whose TTL was not read. */
+    boolean hasUnknownTtl() {
+        return lease != 0 && expiration.isEmpty();
+    }
+
+    /** The same with the expiration of an earlier version, if it has stayed on that version's lease. */
+    TreeEntry withTtlOf(TreeEntry earlier) {
+        return hasUnknownTtl() && lease == earlier.lease
+                ? new TreeEntry(key, isDirectory, glance, earlier.expiration, lease, modifiedIndex, createdIndex)
+                : this;
     }
 
     /** A directory as the API tells it; its time to live is that of when it is asked for. */

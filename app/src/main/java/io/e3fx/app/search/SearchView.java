@@ -147,10 +147,16 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     /** Takes what the watch tells. What is chosen stays so where its place in the list changes with its time. */
     public void accept(List<WatchUpdate> updates) {
         Set<String> before = Set.copyOf(chosen());
-        if (model.accept(updates) && !before.isEmpty()) {
+        if (model.accept(updates)) {
+            reselect(before);
+        }
+    }
+
+    private void reselect(Set<String> keys) {
+        if (!keys.isEmpty()) {
             table.getSelectionModel().clearSelection();
             table.getItems().stream()
-                    .filter(hit -> before.contains(hit.key()))
+                    .filter(hit -> keys.contains(hit.key()))
                     .forEach(table.getSelectionModel()::select);
         }
     }
@@ -271,11 +277,16 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private String left(Hit hit) {
         return hit.expiration()
                 .map(end -> Durations.text(Duration.between(clock.instant(), end)))
-                .orElse("");
+                .orElse(hit.hasUnknownTtl() ? texts.get("details.lease") : "");
     }
 
     /** Writes the texts anew. With new cells a click that is under way would be lost. */
     private void tick() {
+        model.tick(update -> {
+            Set<String> before = Set.copyOf(chosen());
+            update.run();
+            reselect(before);
+        });
         if (timeLeft.isVisible()) {
             for (Node cell : table.lookupAll(".table-cell")) {
                 if (cell instanceof TextCell written && timeLeft.equals(written.getTableColumn())) {

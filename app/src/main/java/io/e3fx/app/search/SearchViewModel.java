@@ -3,16 +3,20 @@ package io.e3fx.app.search;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.keys.KeyPaths;
+import io.e3fx.app.keys.UnknownTtls;
 import io.e3fx.app.search.Search.End;
 import io.e3fx.app.search.Search.News;
 import io.e3fx.app.session.KeyScan;
+import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.PatternSyntaxException;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -48,6 +52,7 @@ public final class SearchViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
     private final ReadOnlyObjectWrapper<Long> looked = new ReadOnlyObjectWrapper<>(0L);
     private final ObservableList<Hit> hits = FXCollections.observableArrayList();
+    private final UnknownTtls unknownTtls = new UnknownTtls();
     private Subscription underWay = Subscription.EMPTY;
     private long openedIndex;
     private boolean isTimed;
@@ -111,7 +116,25 @@ public final class SearchViewModel implements AutoCloseable {
         if (isOther) {
             hits.setAll(now);
         }
+        now.stream()
+                .filter(hit -> hit.hasUnknownTtl() && changes.containsKey(hit.key()))
+                .forEach(hit -> unknownTtls.add(hit.key()));
         return isOther;
+    }
+
+    /**
+     * Reads a few of the TTLs that events did not have; to be called about once a second.
+     *
+     * @param update runs each update of the hits
+     */
+    void tick(Consumer<Runnable> update) {
+        unknownTtls.tick(key -> background.run(() -> keys.readOne(key), result -> {
+            if (result instanceof ReadResult.Found(KeyNode node, var _)) {
+                update.accept(() -> hits.replaceAll(hit -> hit.key().equals(key) && hit.lease() == node.lease()
+                        ? hit.after(node).orElse(hit)
+                        : hit));
+            }
+        }));
     }
 
     /** A directory takes with it what is in it; of that nothing is told. */

@@ -52,6 +52,11 @@ public final class KeyScan {
         return pages.isPresent() ? readPages(pages.get(), directory, listing) : readDirectories(directory, listing);
     }
 
+    /** Reads one key. */
+    public ReadResult readOne(String key) {
+        return keys.read(key);
+    }
+
     private static Result readPages(SubtreeListing pages, String directory, Listing listing)
             throws InterruptedException {
         try {

@@ -85,7 +85,7 @@ class ChildTableTest {
     }
 
     private static TreeEntry v3Directory(String key, long modifiedIndex) {
-        return new TreeEntry(key, true, "", Optional.empty(), modifiedIndex, 0);
+        return new TreeEntry(key, true, "", Optional.empty(), 0, modifiedIndex, 0);
     }
 
     @Test

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param expiration when the cluster removes it, as far as that was asked for
  * @param lease the ID of its v3 lease; 0: none
  */
-public record Hit(String key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modifiedIndex) {
+public record Hit(
+        String key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modifiedIndex) {
 
     /** The same with its new time; absent when it has none any more. */
     Optional<Hit> after(Event change) {

@@ -49,7 +49,8 @@ class UnknownTtlsTest {
     }
 
     private void put(String key, long lease, Optional<Instant> end) {
-        KeyNode node = new KeyNode(key, Optional.of("v"), false, end, Optional.empty(), List.of(), ++revision, 1, lease);
+        KeyNode node =
+                new KeyNode(key, Optional.of("v"), false, end, Optional.empty(), List.of(), ++revision, 1, lease);
         model.accept(List.of(new WatchUpdate.Changed(KeyNodes.set(node))));
     }
 

@@ -41,8 +41,11 @@ final class EmptyDirectories {
         for (String directory = KeyNames.directory(path);
                 !directory.equals(KeyNames.ROOT);
                 directory = KeyNames.directory(directory)) {
-            Long left = minKeys.computeIfPresent(directory, (_, keys) -> keys > 1 ? keys - 1 : null);
-            if (left == null && shown.contains(directory)) {
+            long left = minKeys.getOrDefault(directory, 0L) - 1;
+            if (left > 0) {
+                minKeys.put(directory, left);
+            } else if (shown.contains(directory)) {
+                minKeys.remove(directory);
                 candidates.add(directory);
             }
         }

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class RangeReader {
         TxnResponse response = calls.ask(V3Method.READING_TXN, txn.build()).value();
         revision = revision == 0 ? response.getHeader().getRevision() : revision;
         return response.getResponsesList().stream()
-                .map(op -> op.getResponseRange())
+                .map(ResponseOp::getResponseRange)
                 .toList();
     }
 

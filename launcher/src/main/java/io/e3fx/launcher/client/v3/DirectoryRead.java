@@ -9,6 +9,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,8 @@ import java.util.Set;
  * Reads the children of a directory page by page, at one revision unless that is compacted. Used once, by one thread.
  *
  * <p>Whatever the limit, etcd walks its index to the end of the range to compute {@code count}. So large subdirectories
- * are skipped with one small page each, but many small ones are read through in large pages.
+ * are skipped with one small page each, but many small ones are read through in large pages, and a long run of pages
+ * is read in windows that end before the range does.
  */
 final class DirectoryRead {
 
@@ -34,6 +36,9 @@ final class DirectoryRead {
 
     /** Reading a key costs etcd about as much CPU time as counting this many. */
     private static final int READ_TO_COUNT_COST = 16;
+
+    /** With more pages to go, a window saves more than its extra request costs. */
+    private static final int MANY_PAGES = 4;
 
     private final V3Calls calls;
     private final RangeReader reader;
@@ -74,11 +79,12 @@ final class DirectoryRead {
     /** Reads those children whose keys are in the range and begin with the prefix. */
     void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
         ByteString next = range.from();
+        ByteRange window = range;
         int limit = FIRST_PAGE;
         long unread = 0;
-        boolean hasMore = true;
-        while (hasMore && range.and(range.startingAt(next)).isPresent()) {
-            RangeResponse page = reader.read(RangeReader.request(range.startingAt(next))
+        while (range.has(next)) {
+            ByteString from = next;
+            RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
                     .setKeysOnly(!hasValuesInPages)
                     .setLimit(hasValuesInPages ? Math.min(limit, LARGEST_PAGE_OF_VALUES) : limit));
             bytes += page.getSerializedSize();
@@ -92,16 +98,31 @@ final class DirectoryRead {
                 }
             }
             long skipped = unread - page.getCount();
-            boolean isWorthSkipping = unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount();
+            boolean isWorthSkipping =
+                    limit < LARGEST_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
             limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, LARGEST_PAGE);
             if (endsInSubdirectory && !isWorthSkipping) {
                 // Large pages must not carry the values of subdirectories.
                 hasValuesInPages = false;
             }
             unread = page.getCount() - page.getKvsCount();
-            hasMore = page.getMore();
+            boolean isNarrowed = !window.end().equals(range.end());
+            if (!page.getMore() || !window.has(next)) {
+                if (!isNarrowed) {
+                    break;
+                }
+                next = window.has(next) ? window.end() : next;
+                window = range;
+            } else if (!isNarrowed && limit == LARGEST_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
+                window = range.and(ByteRange.below(commonPrefix(from, next))).orElse(range);
+            }
         }
         found(ByteString.EMPTY);
+    }
+
+    private static ByteString commonPrefix(ByteString first, ByteString second) {
+        int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
+        return mismatch < 0 ? first : first.substring(0, mismatch);
     }
 
     /** Reads the values of the keys that were held back, and passes them on. */

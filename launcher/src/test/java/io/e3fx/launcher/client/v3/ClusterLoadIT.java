@@ -24,10 +24,14 @@ import io.e3fx.messages.TxnRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -43,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterLoadIT {
 
     private static final int MAX_TXN_OPS = 64;
+    private static final Pattern RANGE_END = Pattern.compile("\"range_end\":\"[^\"]*");
     private static final List<Process> PROCESSES = new ArrayList<>();
     private static final Map<Kind, V3Client> WRITERS = new EnumMap<>(Kind.class);
 
@@ -98,6 +103,26 @@ class ClusterLoadIT {
         assertThat(children.nodes).hasSize(3);
         assertThat(requests).hasValueLessThanOrEqualTo(5);
         assertThat(children.bytes).isLessThan(10_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLongListingIsReadInWindowsAndMissesNoKey(Kind kind) throws Exception {
+        connect(kind);
+        List<String> keys = names(3000, i -> "/windows/" + i);
+        put(keys);
+        Set<String> rangeEnds = new HashSet<>();
+        ClientOptions options = ClientOptions.defaults()
+                .withListener((_, _, body) -> body.map(RANGE_END::matcher)
+                        .filter(Matcher::find)
+                        .ifPresent(found -> rangeEnds.add(found.group())));
+        Children children = new Children(true);
+        try (V3Client recorded = new V3Client(writer.endpoints(), options)) {
+            recorded.list("/windows", children);
+        }
+        assertThat(children.values().stream().sorted().toList())
+                .isEqualTo(keys.stream().sorted().toList());
+        assertThat(rangeEnds).hasSizeGreaterThan(1);
     }
 
     @ParameterizedTest

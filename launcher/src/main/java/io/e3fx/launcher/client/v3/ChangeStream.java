@@ -11,6 +11,8 @@ import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
+import io.e3fx.messages.WatchProgressRequest;
+import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -137,6 +139,14 @@ final class ChangeStream implements WatchStream {
             close();
             throw e;
         }
+    }
+
+    /** Asks for a progress notification, from any thread. */
+    void requestProgress() {
+        opened.answer()
+                .send(WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
     }
 
     /** The next message of the member, unchanged; absent when the stream was closed or has ended. */

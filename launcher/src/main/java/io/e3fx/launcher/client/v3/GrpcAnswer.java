@@ -8,9 +8,11 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.eclipse.jetty.client.AsyncRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
@@ -22,6 +24,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
     private static final String STATUS = "grpc-status";
 
     private final Request request;
+    private final AsyncRequestContent requests;
     private final Response response;
     private final InputStream body;
     private final V3Method<A> rpc;
@@ -29,8 +32,15 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
     private volatile boolean isClosed;
     private @Nullable WatchFragments fragments;
 
-    GrpcAnswer(Request request, Response response, InputStream body, V3Method<A> rpc, long maxBytes) {
+    GrpcAnswer(
+            Request request,
+            AsyncRequestContent requests,
+            Response response,
+            InputStream body,
+            V3Method<A> rpc,
+            long maxBytes) {
         this.request = request;
+        this.requests = requests;
         this.response = response;
         this.body = body;
         this.rpc = rpc;
@@ -88,6 +98,11 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
             throw new GrpcException(
                     Integer.parseInt(status), URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8));
         }
+    }
+
+    /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
+    void send(Message message) {
+        requests.write(GrpcTransport.framed(message), Callback.NOOP);
     }
 
     /** Whether {@link #close} was called. */

@@ -151,7 +151,7 @@ final class GrpcTransport implements AutoCloseable {
                         token.ifPresent(value -> fields.put("token", value));
                     })
                     .body(content);
-            GrpcAnswer<A> answer = send(request, rpc);
+            GrpcAnswer<A> answer = send(request, content, rpc);
             status = OptionalInt.of(OK);
             problem = Optional.empty();
             return answer;
@@ -165,7 +165,7 @@ final class GrpcTransport implements AutoCloseable {
         }
     }
 
-    private static ByteBuffer framed(Message message) {
+    static ByteBuffer framed(Message message) {
         byte[] bytes = message.toByteArray();
         return ByteBuffer.allocate(PREFIX_BYTES + bytes.length)
                 .put((byte) 0)
@@ -174,7 +174,7 @@ final class GrpcTransport implements AutoCloseable {
                 .flip();
     }
 
-    private <A extends Message> GrpcAnswer<A> send(Request request, V3Method<A> rpc)
+    private <A extends Message> GrpcAnswer<A> send(Request request, AsyncRequestContent content, V3Method<A> rpc)
             throws IOException, InterruptedException {
         InputStreamResponseListener listener = new InputStreamResponseListener();
         request.send(listener);
@@ -186,7 +186,7 @@ final class GrpcTransport implements AutoCloseable {
                 var _ = request.abort(new IOException("no gRPC"));
                 throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
             }
-            return new GrpcAnswer<>(request, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
+            return new GrpcAnswer<>(request, content, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
         } catch (InterruptedException e) {
             var _ = request.abort(e);
             throw e;

@@ -33,20 +33,22 @@ import java.util.regex.Pattern;
  * One read of past changes from one member, with a watch that starts at an earlier revision. Confined to one thread.
  *
  * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full, or a
- * progress notification that can be trusted. etcd sends nothing for a range without changes, and drops a progress request that
- * arrives before the watch is synced. Such a read ends after a timeout and is reported as unconfirmed.
+ * progress notification that can be trusted. Without one, etcd sends nothing for a range without changes.
+ * Such a read ends after a timeout and is reported as unconfirmed.
  */
 final class PastChanges {
 
     /** Opens watches. */
     interface Opening {
         /** Opens a watch for all changes of the range from this revision on. */
-        ChangeStream open(ByteRange range, long since, boolean requestsProgress)
-                throws EtcdException, InterruptedException;
+        ChangeStream open(ByteRange range, long since) throws EtcdException, InterruptedException;
     }
 
     /** etcd syncs watchers every 100 ms; busy members take longer. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
+
+    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
     /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
     private static final int BATCH_REVISIONS = 1000;
@@ -125,11 +127,10 @@ final class PastChanges {
         boolean requestsProgress = last.isEmpty() && hasOrderedProgress();
         while (seen < last.orElse(newest)) {
             // Starting one revision early detects a compaction at the first revision, which drops deletions and
-            // previous
-            // values. After a full batch it also guarantees a response.
+            // previous values. After a full batch it also guarantees a response.
             long start = seen;
-            try (ChangeStream stream = opening.open(range, start, requestsProgress)) {
-                follow(stream, range, last, isWanted);
+            try (ChangeStream stream = opening.open(range, start)) {
+                follow(stream, range, last, requestsProgress, isWanted);
             }
             if (seen == start) {
                 return false;
@@ -142,10 +143,16 @@ final class PastChanges {
     }
 
     /** Advances {@link #seen} until the watch has caught up, is compacted or times out. */
-    private void follow(ChangeStream stream, ByteRange range, OptionalLong last, Predicate<ByteString> isWanted)
+    private void follow(
+            ChangeStream stream,
+            ByteRange range,
+            OptionalLong last,
+            boolean requestsProgress,
+            Predicate<ByteString> isWanted)
             throws EtcdException, InterruptedException {
         while (seen < last.orElse(newest)) {
-            Optional<Thread> timeout = last.isEmpty() ? Optional.of(timeout(stream, range, seen)) : Optional.empty();
+            Optional<Thread> timeout =
+                    last.isEmpty() ? Optional.of(timeout(stream, range, seen, requestsProgress)) : Optional.empty();
             Optional<WatchResponse> response;
             try {
                 response = stream.response();
@@ -253,11 +260,16 @@ final class PastChanges {
     }
 
     /** Closes a silent watch unless interrupted. Waits longer each time the user looks further back. */
-    private Thread timeout(ChangeStream stream, ByteRange range, long since) {
+    private Thread timeout(ChangeStream stream, ByteRange range, long since, boolean requestsProgress) {
         int steps = Long.SIZE - Long.numberOfLeadingZeros(Math.max(1, maxRevisions / KeyHistory.DEFAULT_REVISIONS));
         return Thread.startVirtualThread(() -> {
             try {
-                Thread.sleep(SILENCE.multipliedBy(steps));
+                for (long i = SILENCE.multipliedBy(steps).dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
+                    if (requestsProgress) {
+                        stream.requestProgress();
+                    }
+                    Thread.sleep(PROGRESS_INTERVAL);
+                }
                 // A different count proves that events are due: the response to a large deletion takes long to build.
                 if (count(range, since) == count(range, newest)) {
                     stream.close();

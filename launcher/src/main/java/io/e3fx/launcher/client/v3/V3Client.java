@@ -32,7 +32,6 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.WatchCreateRequest;
-import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.net.URI;
@@ -45,7 +44,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * A client of etcd's v3 API, over gRPC. The API has no directories; here each separator in a key makes one ({@link
@@ -229,8 +227,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     private Coverage past(Reply<?> now, Watch place, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         V3Client member = via(now.endpoint());
-        PastChanges.Opening opening = (range, since, requestsProgress) ->
-                member.watch(List.of(range), place, since, new HashSet<>(), requestsProgress);
+        PastChanges.Opening opening = (range, since) -> member.watch(List.of(range), place, since, new HashSet<>());
         return new PastChanges(member.calls, opening, now.etcdIndex().orElse(0), maxRevisions, sink).read(place);
     }
 
@@ -250,11 +247,10 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         long first = since > 0
                 ? since
                 : calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
-        return watch(readable, Watch.subtree(path), first, directories, false);
+        return watch(readable, Watch.subtree(path), first, directories);
     }
 
-    private ChangeStream watch(
-            List<ByteRange> ranges, Watch watch, long since, Set<String> shown, boolean requestsProgress)
+    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<String> shown)
             throws EtcdException, InterruptedException {
         List<WatchRequest> questions = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
@@ -264,12 +260,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                                 .setStartRevision(since)
                                 .setPrevKv(true))
                         .build())
-                .collect(Collectors.toCollection(ArrayList::new));
-        if (requestsProgress) {
-            questions.add(WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build());
-        }
+                .toList();
         V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, questions);
         Reply<WatchResponse> first = opened.first();
         Reply<Watch> start = new Reply<>(

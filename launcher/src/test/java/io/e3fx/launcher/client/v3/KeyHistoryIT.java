@@ -155,12 +155,9 @@ class KeyHistoryIT {
         set("/elsewhere", "");
         Past past = past(client, "/quiet", Scope.SUBTREE);
         assertThat(past.changes).isEmpty();
-        // etcd 3.5.13 and later confirm only if the watch happens to be synced before the progress request.
         String version =
                 client.maintenance().status(client.endpoints().getFirst()).version();
-        if (kind == Kind.OURS || version.startsWith("3.4.")) {
-            assertThat(past.coverage.isConfirmed()).isEqualTo(kind == Kind.OURS);
-        }
+        assertThat(past.coverage.isConfirmed()).isEqualTo(!version.startsWith("3.4."));
     }
 
     @Test

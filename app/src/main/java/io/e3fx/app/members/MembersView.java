@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.InstantSource;
@@ -152,7 +153,8 @@ public final class MembersView extends VBox implements AutoCloseable {
             return texts.get("members.leader", leader.get().name());
         }
         if (cluster.members().isEmpty()) {
-            return texts.get("members.asking");
+            return texts.get(
+                    cluster.problem().filter(Problem::needsLogin).isPresent() ? "members.login" : "members.asking");
         }
         boolean isUntold =
                 cluster.members().stream().anyMatch(member -> member.standing() == MemberView.Standing.UNTOLD);

@@ -63,8 +63,10 @@
     <test.argLine/>
     <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
-    <!-- JVMs that run test classes in parallel; most tests wait. At most 3: see FreePorts. -->
-    <test.forks>3</test.forks>
+    <!-- JVMs that run test classes in parallel; see the profile "format". -->
+    <test.forks>${forks.waiting}</test.forks>
+    <forks.waiting>1</forks.waiting>
+    <forks.busy>1</forks.busy>
     <!-- An order that starts the slowest classes early. -->
     <it.runOrder>alphabetical</it.runOrder>
     <!-- Tags of process tests: which are run (all where empty), and which are not. -->
@@ -371,9 +373,14 @@
       </build>
     </profile>
     <profile>
-      <!-- The formatter needs the JDK that Maven itself runs on to be this new; elsewhere it is left out. -->
+      <!-- What needs Maven itself to run on JDK 25: the formatter, and parallel forks, for which it loads the test classes. -->
       <id>format</id>
       <activation><jdk>[25,)</jdk></activation>
+      <properties>
+        <!-- At most 3: see FreePorts. -->
+        <forks.waiting>3</forks.waiting>
+        <forks.busy>2</forks.busy>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -110,35 +111,38 @@ class ArchitectureTest {
             .resideInAPackage("javafx.scene..");
 
     @ArchTest
-    static final ArchRule pureCoresKnowNothingOfJavaFx = noClasses()
-            .that()
-            .belongToAnyOf(named(
-                    "keys.KeyTree",
-                    "text.Rows",
-                    "keys.TreeRow",
-                    "keys.TreeEntry",
-                    "keys.TreeLines",
-                    "editor.EditState",
-                    "editor.EditTransitions",
-                    "compare.ValueLines",
-                    "compare.Merge",
-                    "compare.Difference",
-                    "changes.Change",
-                    "changes.JournalEntry",
-                    "changes.Journal",
-                    "changes.UndoRequest",
-                    "local.StartProgress",
-                    "shell.Settings",
-                    "events.EventRing",
-                    "events.SeenEvent",
-                    "accounts.AccountForm",
-                    "accounts.AccountSelection",
-                    "local.NewCluster",
-                    "local.LogEnd",
-                    "members.MemberCommand"))
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("javafx..");
+    static void pureCoresKnowNothingOfJavaFx(JavaClasses classes) {
+        noClasses()
+                .that()
+                .belongToAnyOf(named(
+                        "keys.KeyTree",
+                        "text.Rows",
+                        "keys.TreeRow",
+                        "keys.TreeEntry",
+                        "keys.TreeLines",
+                        "editor.EditState",
+                        "editor.EditTransitions",
+                        "compare.ValueLines",
+                        "compare.Merge",
+                        "compare.Difference",
+                        "changes.Change",
+                        "changes.JournalEntry",
+                        "changes.Journal",
+                        "changes.UndoRequest",
+                        "local.StartProgress",
+                        "shell.Settings",
+                        "events.EventRing",
+                        "events.SeenEvent",
+                        "accounts.AccountForm",
+                        "accounts.AccountSelection",
+                        "local.NewCluster",
+                        "local.LogEnd",
+                        "members.MemberCommand"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("javafx..")
+                .check(classes);
+    }
 
     @ArchTest
     static final ArchRule onlyTheSessionTalksToTheCluster = noClasses()

@@ -1,11 +1,9 @@
 package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import io.etcd.jetcd.api.ClusterGrpc;
@@ -41,10 +39,12 @@ class UntoldStatsTest {
     }
 
     @Test
-    void oneThatIsCutOffIsNotTakenForOneInTouch() throws Exception {
+    void aMemberWithoutQuorumIsReportedAsLeaderless() throws Exception {
         try (Member member = new Member(false);
                 V3Client client = member.client()) {
-            assertThatThrownBy(client::stats).isInstanceOf(EtcdException.class);
+            MemberStats stats = client.stats().value();
+            assertThat(stats.role()).isEqualTo(MemberStats.Role.CANDIDATE);
+            assertThat(stats.leaderId()).isEmpty();
         }
     }
 

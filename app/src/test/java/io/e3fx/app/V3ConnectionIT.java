@@ -13,6 +13,7 @@ import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
@@ -186,6 +187,43 @@ class V3ConnectionIT {
     }
 
     @Test
+    void aRefreshExtendsTheWatchAfterANewLoginHasReadThePermissions() throws Exception {
+        Session session = openAs("p");
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).containsExactly("/a/k");
+        etcdctl(ROOT + "role grant-permission r --prefix read /b/");
+        // Setting a password invalidates the user's tokens.
+        new V3Curl(member.url(), List.of("-H", "Authorization: " + rootToken()))
+                .ask("auth/user/changepw", "{\"name\":\"u\",\"password\":\"p\"}");
+        assertThat(session.keys().read("/a/k")).isInstanceOf(ReadResult.Found.class);
+
+        assertThat(keys(session)).containsExactly("/a/k", "/b/k");
+
+        next(WatchUpdate.Live.class);
+        etcdctl(ROOT + "put /b/k new");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b/k");
+    }
+
+    @Test
+    void aDeniedReadDoesNotTurnOffTheProtectionOfKubernetesKeys() throws Exception {
+        Session session = openAs("p");
+        etcdctl(ROOT + "put /registry/pods/a v", ROOT + "role grant-permission r --prefix read /registry/");
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).contains("/registry/pods/a");
+
+        etcdctl(ROOT + "role revoke-permission r --prefix /registry/");
+        assertThat(session.writeRule().look()).isEqualTo(ConnectionWriteRule.State.UNKNOWN);
+
+        etcdctl(ROOT + "role grant-permission r --prefix read /registry/");
+        assertThat(session.writeRule().look()).isEqualTo(ConnectionWriteRule.State.KUBERNETES);
+    }
+
+    @Test
+    void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
+        assertThat(openAs("p").writeRule().look()).isEqualTo(ConnectionWriteRule.State.ALLOWED);
+    }
+
+    @Test
     void aRejectedPasswordIsNotSentAgain() throws Exception {
         Session session = openAs("wrong");
 
@@ -208,6 +246,12 @@ class V3ConnectionIT {
     private void start(String... flags) throws Exception {
         member = closeLater(OneMember.ofEtcdWithoutV2(folder, flags)).awaitServing();
         etcdctlFlags.add("--endpoints=" + member.url());
+    }
+
+    private String rootToken() {
+        return new V3Curl(member.url(), List.of())
+                .ask("auth/authenticate", "{\"name\":\"root\",\"password\":\"r\"}")
+                .replaceAll("(?s).*\"token\":\"([^\"]+)\".*", "$1");
     }
 
     private Session openAs(String password) throws Exception {

@@ -81,9 +81,11 @@ public final class ConnectionWriteRule implements WriteRule {
         try {
             return FirstChild.of(client.get(), REGISTRY).isPresent();
         } catch (RefusedException refused) {
-            boolean isForbidden = refused.error().is(ErrorCode.UNAUTHORIZED)
-                    && !refused.error().needsLogin();
-            if (isForbidden || refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
+            // The client names the path if the user's roles grant nothing there. A denial by the cluster has no cause
+            // and says nothing about the keys.
+            boolean isOutsideRoles = refused.error().is(ErrorCode.UNAUTHORIZED)
+                    && refused.error().cause().isPresent();
+            if (isOutsideRoles || refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
                 return false;
             }
             throw refused;

@@ -19,6 +19,9 @@ final class ReadableKeys {
 
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
+    /** The result of the last {@link #refresh}. A new login replaces {@link #readable} without telling anybody. */
+    private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
+
     /**
      * The ranges that the user may read, in their order and without overlaps. Without a user these are all keys, and the
      * cluster refuses if it must.
@@ -38,11 +41,12 @@ final class ReadableKeys {
         readable = Optional.empty();
     }
 
-    /** Reads the ranges again and returns whether they have changed. */
+    /** Reads the ranges again and returns whether they have changed since the last refresh. */
     boolean refresh(V3Calls calls) throws EtcdException, InterruptedException {
-        Optional<List<ByteRange>> before = readable;
+        Optional<List<ByteRange>> before = refreshed;
         Optional<List<ByteRange>> now = Optional.of(read(calls));
         readable = now;
+        refreshed = now;
         return before.isPresent() && !before.equals(now);
     }
 

@@ -48,10 +48,4 @@ public interface KeyHistory {
      */
     Coverage past(String key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException;
-
-    /** Reads the changes in the newest {@link #DEFAULT_REVISIONS}. */
-    default Coverage past(String key, Watch.Scope scope, Consumer<? super Event> sink)
-            throws EtcdException, InterruptedException {
-        return past(key, scope, DEFAULT_REVISIONS, sink);
-    }
 }

@@ -288,9 +288,6 @@ final class PastChanges {
     }
 
     private static RangeRequest.Builder request(ByteRange range, long revision) {
-        return RangeRequest.newBuilder()
-                .setKey(range.key())
-                .setRangeEnd(range.rangeEnd())
-                .setRevision(revision);
+        return RangeReader.request(range).setRevision(revision);
     }
 }

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.MemberStats;
@@ -51,7 +52,7 @@ class MaintenanceIT {
             assertThat(full.bytes()).isGreaterThan(4_000_000);
 
             maintenance.compact(newest);
-            assertThat(client.past("/big", Watch.Scope.KEY, _ -> {}))
+            assertThat(client.past("/big", Watch.Scope.KEY, KeyHistory.DEFAULT_REVISIONS, _ -> {}))
                     .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
             refused(() -> maintenance.compact(newest), ErrorCode.EVENT_INDEX_CLEARED);
             for (Endpoint member : members) {

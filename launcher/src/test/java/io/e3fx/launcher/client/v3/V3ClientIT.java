@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.MemberStats;
@@ -410,7 +411,7 @@ class V3ClientIT {
             }
         }
         List<Event> history = new ArrayList<>();
-        client.past("/large", Watch.Scope.SUBTREE, history::add);
+        client.past("/large", Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
         assertThat(history).hasSize(2 * count);
         assertThat(requests)
                 .filteredOn(body -> body.contains("create_request"))

@@ -21,6 +21,7 @@
     <module>node/messages</module>
     <module>node</module>
     <module>.ci/lint</module>
+    <module>launcher/client</module>
     <module>launcher</module>
     <module>app</module>
     <module>packaging</module>
@@ -79,6 +80,7 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>icons</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
 

@@ -77,6 +77,7 @@
               <compileSourceRoots>
                 <root>${maven.multiModuleProjectDirectory}/icons/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/launcher/client/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/app/src/main/java</root>
               </compileSourceRoots>
@@ -96,6 +97,7 @@
                 <root>${maven.multiModuleProjectDirectory}/icons/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/messages/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/launcher/client/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/app/src/test/java</root>
               </compileSourceRoots>

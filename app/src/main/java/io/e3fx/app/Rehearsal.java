@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
@@ -29,7 +30,7 @@ import javafx.util.Duration;
  */
 public final class Rehearsal extends Application {
 
-    private static final String KEY = "/config/checkout/database";
+    private static final Key KEY = Key.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
 
     /** A minute; the window starts without notes, too. */
@@ -83,15 +84,19 @@ public final class Rehearsal extends Application {
     }
 
     private void lookAtKeys() {
-        when(page -> hasRead(page, "/"), page -> page.run(AppCommand.LOAD_SAMPLES));
+        when(page -> hasRead(page, Key.ROOT), page -> page.run(AppCommand.LOAD_SAMPLES));
         when(
-                page -> page.keys().treeProperty().get().entry("/config").isPresent(),
+                page -> page.keys()
+                        .treeProperty()
+                        .get()
+                        .entry(Key.of("/config"))
+                        .isPresent(),
                 page -> page.keys().reveal(KEY));
         when(page -> page.editor().stateProperty().get().shown().isPresent(), page -> page.run(SearchTool.OPEN));
         then(page -> page.run(EventsTool.OPEN));
     }
 
-    private static boolean hasRead(Workspace page, String key) {
+    private static boolean hasRead(Workspace page, Key key) {
         return page.keys().treeProperty().get().directory(key).isPresent();
     }
 

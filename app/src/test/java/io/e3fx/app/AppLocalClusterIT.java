@@ -9,7 +9,9 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -83,7 +85,7 @@ class AppLocalClusterIT {
                 .toList();
 
         driver.put(endpoints.get(1) + "/v2/keys/config/greeting", "hello");
-        driver.await("the tree shows the new directory", () -> driver.shows("config"));
+        driver.await("the tree shows the new directory", () -> driver.shows("/config"));
         driver.reveal("/config/greeting");
         driver.await("the value is shown", () -> driver.isUsable("#edit"));
         driver.click("#edit");
@@ -107,7 +109,8 @@ class AppLocalClusterIT {
             driver.await("it has asked all", () -> seen.stream().anyMatch(view -> view.upCount() == endpoints.size()));
             driver.click("#kill-etcd2");
             driver.await("etcd2 is down", () -> driver.count(".member-card.down") == 1);
-            assertThat(session.keys().create("/config/after", "1", Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
+            assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
+                    .isInstanceOf(WriteResult.Done.class);
             driver.await(
                     "its watch goes on elsewhere",
                     START,
@@ -143,7 +146,7 @@ class AppLocalClusterIT {
 
     private static boolean tellsOfAfter(WatchUpdate update) {
         return update instanceof WatchUpdate.Changed changed
-                && changed.event().node().key().equals("/config/after");
+                && changed.event().node().key().equals(Key.of("/config/after"));
     }
 
     @Test

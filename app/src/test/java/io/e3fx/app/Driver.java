@@ -1,8 +1,9 @@
 package io.e3fx.app;
 
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
 import java.net.URI;
@@ -122,6 +123,10 @@ final class Driver {
     }
 
     boolean isInTree(String path) {
+        return isInTree(Key.of(path));
+    }
+
+    boolean isInTree(Key path) {
         return workspace().keys().treeProperty().get().entry(path).isPresent();
     }
 
@@ -133,12 +138,17 @@ final class Driver {
                 .get()
                 .shown()
                 .flatMap(KeyNode::value)
+                .map(Bytes::text)
                 .orElse("");
     }
 
     void reveal(String path) {
+        reveal(Key.of(path));
+    }
+
+    void reveal(Key path) {
         FxExtension.onFx(() -> {
-            workspace().keys().reveal(KeyPaths.normalize(path));
+            workspace().keys().reveal(path);
             return true;
         });
     }

@@ -133,7 +133,7 @@ class LocalFaultsIT {
         driver.await("it is said to be isolated", () -> driver.shows("Isolated"));
         driver.await("another one is read from", () -> !readFrom().equals(first) && driver.shows("Live"));
         driver.put(driver.workspace().cluster().endpoint() + "/v2/keys/k", "new");
-        driver.await("what is new is shown", () -> driver.shows("k"));
+        driver.await("what is new is shown", () -> driver.shows("/k"));
         driver.await(
                 "it is told too who asked a member by another name",
                 START,

@@ -31,12 +31,12 @@ class OurV3ScenariosIT extends V3Scenarios {
         Driver.curl("-XPUT", keys + "/old/a", "-d", "value=1");
         Driver.curl("-XPUT", keys + "/old/in/b", "-d", "value=2", "-d", "ttl=500");
         openPage(ApiVersion.V2);
-        driver.await("the directory", () -> driver.shows("old"));
+        driver.await("the directory", () -> driver.shows("/old"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO_OTHER_API));
         driver.await("the plan", () -> driver.showsPartly("Copy 2 keys"));
         driver.click("#dialog-action");
         driver.await("both are there", () -> get("/old/a").equals("1") && isTimed("/old/in/b"));
-        driver.await("and shown", () -> driver.shows("old"));
+        driver.await("and shown", () -> driver.shows("/old"));
     }
 
     @Test
@@ -51,7 +51,7 @@ class OurV3ScenariosIT extends V3Scenarios {
         String keys = member.url() + "/v2/keys";
         openPage(ApiVersion.V2);
         Driver.curl("-XPUT", keys + "/d/short", "-d", "value=1", "-d", "ttl=1");
-        driver.await("the directory", () -> driver.shows("d"));
+        driver.await("the directory", () -> driver.shows("/d"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
         driver.await("its end", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
         driver.await("since when", () -> driver.showsPartly("the v2 API does not tell"));

@@ -17,7 +17,9 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Workspace;
 import io.e3fx.launcher.client.AccountChange;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Ttl;
@@ -151,7 +153,7 @@ class Pictures {
 
     private void keys() throws Exception {
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("config"));
+        driver.await("the samples", START, () -> driver.shows("/config"));
         for (String key :
                 List.of("/leases/jobs/nightly-report", "/flags/maintenance", "/services/checkout", DATABASE)) {
             show(key);
@@ -176,7 +178,7 @@ class Pictures {
         driver.press(KeyCode.ESCAPE);
         driver.await("the search is closed", () -> driver.count("#find-query") == 0);
         run(AppCommand.EDIT);
-        driver.robot().interact(() -> driver.workspace().editor().type("{\n  \"host\": ,\n}\n"));
+        driver.robot().interact(() -> driver.workspace().editor().type(Bytes.of("{\n  \"host\": ,\n}\n")));
         driver.await("its fault", () -> driver.isUsable("#value-problem"));
         picture("invalid");
         driver.robot().interact(() -> driver.workspace().editor().revert());
@@ -218,7 +220,7 @@ class Pictures {
         run(AppCommand.OTHER_API);
         driver.await("the other keys", START, () -> says("status.live"));
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("config"));
+        driver.await("the samples", START, () -> driver.shows("/config"));
         run(MaintenanceTool.OPEN);
         fire("#maintenance-COMPACT");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
@@ -251,7 +253,7 @@ class Pictures {
         String mine = base.replace("db-1.internal", "db-9.internal").replace("5432", "5433");
         String theirs = base.replace("db-1.internal", "db-4.internal").replace("\"max\": 32", "\"max\": 64");
         run(AppCommand.EDIT);
-        driver.robot().interact(() -> driver.workspace().editor().type(mine));
+        driver.robot().interact(() -> driver.workspace().editor().type(Bytes.of(mine)));
         run(AppCommand.COMPARE);
         picture("compare");
         run(AppCommand.COMPARE);
@@ -285,9 +287,9 @@ class Pictures {
         run(AppCommand.OTHER_API);
         driver.await("live", START, () -> says("status.live"));
         for (int i = 1; i <= 4; i++) {
-            write(new Write.Set("/sessions/worker-" + i, "at work", new Ttl.Seconds(i * 100)));
+            write(new Write.Set(Key.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
         }
-        write(new Write.Delete("/sessions/worker-4"));
+        write(new Write.Delete(Key.of("/sessions/worker-4")));
         show("/sessions/worker-2");
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
@@ -306,7 +308,7 @@ class Pictures {
     }
 
     private void accounts() throws Exception {
-        Permission jobs = new Permission(new Permission.Keys.Prefix("/jobs/"), Permission.Access.READ_WRITE);
+        Permission jobs = new Permission(new Permission.Keys.Prefix(Bytes.of("/jobs/")), Permission.Access.READ_WRITE);
         assertThat(driver.workspace()
                         .cluster()
                         .session()
@@ -404,7 +406,7 @@ class Pictures {
                 () -> driver.hasWorkspace() && !driver.workspace().equals(before));
         driver.await("live", START, () -> says("status.live"));
         run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("config"));
+        driver.await("the samples", START, () -> driver.shows("/config"));
         show("/config");
         run(AppCommand.COPY_TO_CLUSTER);
         driver.await("the plan", () -> driver.isUsable("#transfer-place"));
@@ -440,7 +442,8 @@ class Pictures {
                 .get()
                 .shown()
                 .flatMap(KeyNode::value)
-                .orElseThrow());
+                .orElseThrow()
+                .text());
     }
 
     private void troubles() throws Exception {
@@ -474,7 +477,7 @@ class Pictures {
                         .stateProperty()
                         .get()
                         .shown()
-                        .filter(node -> node.key().equals(key))
+                        .filter(node -> node.key().equals(Key.of(key)))
                         .isPresent());
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ class RealEtcdIT {
     @Test
     void changesFromOutsideAreShownWithoutBeingAskedFor() {
         put("/outside/a", "1");
-        driver.await("the directory", () -> driver.shows("outside"));
+        driver.await("the directory", () -> driver.shows("/outside"));
         driver.reveal("/outside/a");
         driver.await("its key", () -> driver.shows("a"));
         put("/outside/b", "2");
@@ -191,6 +192,7 @@ class RealEtcdIT {
                 .get()
                 .shown()
                 .flatMap(node -> node.value())
-                .orElse("");
+                .orElse(Bytes.of(""))
+                .text();
     }
 }

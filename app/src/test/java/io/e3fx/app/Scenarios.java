@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.keys.KeyPaths;
+import io.e3fx.app.keys.LineId;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -252,11 +254,11 @@ abstract class Scenarios {
     }
 
     private void editList(Workspace page, String draft) {
-        driver.robot().interact(() -> page.keys().reveal(KeyPaths.normalize("/shared/list")));
+        driver.robot().interact(() -> page.keys().reveal(Key.of("/shared/list")));
         driver.await("the value", () -> shown(page).endsWith("five\n"));
         driver.robot().interact(() -> {
             page.run(AppCommand.EDIT);
-            page.editor().type(draft);
+            page.editor().type(Bytes.of(draft));
         });
     }
 
@@ -327,16 +329,16 @@ abstract class Scenarios {
     }
 
     private boolean shownInTree(String name) {
-        return driver.workspace().keys().linesProperty().get().indexOf("/" + name) >= 0;
+        return driver.workspace().keys().linesProperty().get().indexOf(LineId.of(Key.ROOT.child(name))) >= 0;
     }
 
     private boolean isOpen(String directory) {
-        return FxExtension.onFx(() -> driver.workspace().keys().isOpen(directory));
+        return FxExtension.onFx(() -> driver.workspace().keys().isOpen(Key.of(directory)));
     }
 
     private boolean isChosen(String key) {
         return FxExtension.onFx(
-                () -> driver.workspace().keys().selectedProperty().get().equals(Optional.of(key)));
+                () -> driver.workspace().keys().selectedProperty().get().equals(Optional.of(Key.of(key))));
     }
 
     private String value() {
@@ -349,6 +351,7 @@ abstract class Scenarios {
                 .get()
                 .shown()
                 .flatMap(node -> node.value())
+                .map(Bytes::text)
                 .orElse(""));
     }
 }

@@ -8,8 +8,10 @@ import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -97,8 +99,8 @@ class SearchIT {
     void aHundredThousandKeysOfTheV2Api() throws Exception {
         try (V2Client client = new V2Client(Endpoint.parseList(member.url()))) {
             write(IntStream.range(0, DIRECTORIES * KEYS_OF_V2)
-                    .<Callable<Object>>mapToObj(number ->
-                            () -> client.write(new Write.Set(key(number, KEYS_OF_V2), value(number), Ttl.NONE)))
+                    .<Callable<Object>>mapToObj(number -> () -> client.write(
+                            new Write.Set(Key.of(key(number, KEYS_OF_V2)), Bytes.of(value(number)), Ttl.NONE)))
                     .toList());
         }
         find(ApiVersion.V2, KEYS_OF_V2);

@@ -3,7 +3,9 @@ package io.e3fx.app;
 import io.e3fx.app.editor.EditState;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +47,12 @@ public final class TypingProcess {
 
     private void look() {
         Workspace page = wiring.window().workspace().orElseThrow();
-        page.keys().reveal(key);
+        page.keys().reveal(Key.of(key));
         EditState state = page.editor().stateProperty().get();
         if (!isDone && text.isPresent() && state instanceof EditState.Viewing) {
             isDone = true;
             page.editor().edit();
-            page.editor().type(text.get());
+            page.editor().type(Bytes.of(text.get()));
         } else if (!isDone && text.isEmpty() && state.typed().isPresent()) {
             isDone = true;
             System.out.println("typed: " + state.typed().get());

@@ -26,6 +26,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.UnavailableException;
@@ -83,13 +84,13 @@ class V3ConnectionIT {
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         V3Client client = impatientClient(proxy);
-        WatchStream watch = client.follow("/", 0);
+        WatchStream watch = client.follow(Key.ROOT, 0);
 
         // Each ping takes two thirds of the idle timeout.
         int before = proxy.responseReads();
         WaitForAsyncUtils.waitFor(60, SECONDS, () -> proxy.responseReads() >= before + 2);
         etcdctl("put /a 1");
-        assertThat(watch.next().orElseThrow().node().key()).isEqualTo("/a");
+        assertThat(watch.next().orElseThrow().node().key()).isEqualTo(Key.of("/a"));
 
         proxy.blackhole();
         assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
@@ -137,7 +138,7 @@ class V3ConnectionIT {
         open(access).start();
         next(WatchUpdate.Live.class);
         etcdctl("put /b 2");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b"));
         assertThat(views.take().upCount()).isEqualTo(1);
     }
 
@@ -172,8 +173,8 @@ class V3ConnectionIT {
         Session session = openAs("p");
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.keys().read("/a/none")).isInstanceOf(ReadResult.Missing.class);
-        assertThat(session.keys().read("/b/k") instanceof ReadResult.Failed(Problem.Refused(var error))
+        assertThat(session.keys().read(Key.of("/a/none"))).isInstanceOf(ReadResult.Missing.class);
+        assertThat(session.keys().read(Key.of("/b/k")) instanceof ReadResult.Failed(Problem.Refused(var error))
                         && error.is(ErrorCode.UNAUTHORIZED))
                 .as("permission denied")
                 .isTrue();
@@ -183,7 +184,7 @@ class V3ConnectionIT {
         assertThat(keys(session)).containsExactly("/b/k");
         next(WatchUpdate.Live.class);
         etcdctl(ROOT + "put /b/k new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b/k");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
     }
 
     @Test
@@ -195,13 +196,13 @@ class V3ConnectionIT {
         // Setting a password invalidates the user's tokens.
         new V3Curl(member.url(), List.of("-H", "Authorization: " + rootToken()))
                 .ask("auth/user/changepw", "{\"name\":\"u\",\"password\":\"p\"}");
-        assertThat(session.keys().read("/a/k")).isInstanceOf(ReadResult.Found.class);
+        assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Found.class);
 
         assertThat(keys(session)).containsExactly("/a/k", "/b/k");
 
         next(WatchUpdate.Live.class);
         etcdctl(ROOT + "put /b/k new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo("/b/k");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
     }
 
     @Test
@@ -230,7 +231,7 @@ class V3ConnectionIT {
         assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
         for (int round = 0; round < 3; round++) {
             assertThat(views.take().members()).isEmpty();
-            assertThat(session.keys().read("/a/k")).isInstanceOf(ReadResult.Failed.class);
+            assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Failed.class);
         }
 
         assertThat(requests).as("one login each for actions and polls").hasSize(2);
@@ -291,13 +292,14 @@ class V3ConnectionIT {
     }
 
     private static List<String> keys(Session session) {
-        var read =
-                new SubtreeReader(session.keys(), OperationLimits.defaults().planned()).read("/", () -> false, _ -> {});
+        var read = new SubtreeReader(session.keys(), OperationLimits.defaults().planned())
+                .read(Key.ROOT, () -> false, _ -> {});
         return ((SubtreeReader.Result.Read) read)
                 .subtree().nodes().stream()
                         .filter(node -> !node.isDirectory())
                         .map(KeyNode::key)
                         .sorted()
+                        .map(Key::toString)
                         .toList();
     }
 

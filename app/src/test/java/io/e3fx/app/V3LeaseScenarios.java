@@ -188,7 +188,7 @@ abstract class V3LeaseScenarios extends V3Window {
 
     private List<String> ending() {
         return FxExtension.onFx(() -> driver.robot().lookup("#search-table").<Hit>queryTableView().getItems().stream()
-                .map(Hit::key)
+                .map(hit -> hit.key().toString())
                 .toList());
     }
 

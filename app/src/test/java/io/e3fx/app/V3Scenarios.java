@@ -14,11 +14,12 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
         driver.await("a leader", () -> driver.count(".member-card.leader") == 1);
-        driver.await("the directory", () -> driver.shows("app"));
+        driver.await("the directory", () -> driver.shows("/app"));
         driver.reveal("/app/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));
 
@@ -97,8 +98,8 @@ abstract class V3Scenarios extends V3Window {
                         .setText(member.url()));
         driver.click("#dialog-action");
         driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
-        driver.await("the tree", () -> driver.isInTree(KeyNames.path("app", ':')));
-        driver.reveal(KeyNames.path("app:db:host", ':'));
+        driver.await("the tree", () -> driver.isInTree(Key.parse("app", ':')));
+        driver.reveal(Key.parse("app:db:host", ':'));
         driver.await("the value", () -> driver.value().equals("one"));
 
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
@@ -110,7 +111,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("made", () -> get("app:db:user:name").equals("two"));
         driver.await("shown", () -> driver.value().equals("two"));
 
-        driver.reveal(KeyNames.path("app:db", ':'));
+        driver.reveal(Key.parse("app:db", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.RENAME));
         driver.await("the dialog", () -> driver.hasFocus("#transfer-place"));
         driver.type("data");
@@ -123,7 +124,7 @@ abstract class V3Scenarios extends V3Window {
         assertThat(get("app:data:user:name")).isEqualTo("two");
         assertThat(get("app:db:host")).isEmpty();
 
-        driver.reveal(KeyNames.path("app", ':'));
+        driver.reveal(Key.parse("app", ':'));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.await("the keys", () -> driver.showsPartly("Delete 3 keys"));
         put("app:late", "kept");
@@ -223,7 +224,7 @@ abstract class V3Scenarios extends V3Window {
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("this window")).isFalse();
-        driver.workspace().cluster().access().create("/app/mine", "1", Ttl.NONE);
+        driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
         driver.await("one's own", () -> driver.shows("this window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
@@ -306,7 +307,7 @@ abstract class V3Scenarios extends V3Window {
         put("/deep/in/a/place", "needle");
         put("/deep/other", "hay");
         connect();
-        driver.await("the directory", () -> driver.shows("deep"));
+        driver.await("the directory", () -> driver.shows("/deep"));
         driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
         driver.await("the pane", () -> driver.hasFocus("#search-words"));
         driver.type("needle");
@@ -344,7 +345,7 @@ abstract class V3Scenarios extends V3Window {
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.await("a word about it", () -> driver.count(".notification") == 1);
         Session session = driver.workspace().cluster().session();
-        assertThat(session.keys().write(new Write.Set("/registry/x", "1", Ttl.NONE)))
+        assertThat(session.keys().write(new Write.Set(Key.of("/registry/x"), Bytes.of("1"), Ttl.NONE)))
                 .isInstanceOf(WriteResult.NotDone.class);
         RawRequest raw = RawRequest.parse(
                 "POST",
@@ -356,7 +357,7 @@ abstract class V3Scenarios extends V3Window {
 
         driver.click("#allow-writing");
         driver.await("it can be edited", () -> driver.isUsable("#edit"));
-        assertThat(session.keys().write(new Write.Set("/registry/x", "1", Ttl.NONE)))
+        assertThat(session.keys().write(new Write.Set(Key.of("/registry/x"), Bytes.of("1"), Ttl.NONE)))
                 .isInstanceOf(WriteResult.Done.class);
     }
 

@@ -5,10 +5,12 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -107,7 +109,10 @@ class WindowBenchmark {
         long began = System.nanoTime();
         meter = StallMeter.start();
         driver.reveal("/big");
-        driver.robot().interact(() -> directories.forEach(driver.workspace().keys()::open));
+        driver.robot()
+                .interact(() -> directories.stream()
+                        .map(Key::of)
+                        .forEach(driver.workspace().keys()::open));
         driver.reveal(key(KEYS / 2));
         driver.await("the keys are read", LONG, () -> isRead() && driver.isUsable("#edit"));
         Stalls reading = meter.stop();
@@ -145,7 +150,7 @@ class WindowBenchmark {
                 storm);
         began = System.nanoTime();
         String last = "the last of " + what;
-        client.write(new Write.Set(key(KEYS / 2), last, Ttl.NONE));
+        client.write(new Write.Set(Key.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
         System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - began) / 1e6);
@@ -161,7 +166,7 @@ class WindowBenchmark {
                         .keys()
                         .treeProperty()
                         .get()
-                        .directory(directory)
+                        .directory(Key.of(directory))
                         .isPresent());
     }
 
@@ -172,7 +177,8 @@ class WindowBenchmark {
                 .get()
                 .shown()
                 .flatMap(node -> node.value())
-                .orElse("");
+                .orElse(Bytes.of(""))
+                .text();
     }
 
     private static void print(String what, Stalls stalls) {
@@ -209,7 +215,7 @@ class WindowBenchmark {
     private boolean set(int number) {
         try {
             String value = "value " + number + " of a key as people have them";
-            client.write(new Write.Set(key((int) (number * 7919L % KEYS)), value, Ttl.NONE));
+            client.write(new Write.Set(Key.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
             return true;
         } catch (EtcdException e) {
             return false;

@@ -11,9 +11,9 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -168,11 +168,11 @@ final class AccountDialog extends RequestDialog {
 
     /** What keys begin with in the directory that is looked at. */
     private String directory(ApiVersion api) {
-        String path = page.cluster().chosenDirectory();
-        if (path.equals("/")) {
-            return api == ApiVersion.V2 ? path : "";
+        Key path = page.cluster().chosenDirectory();
+        if (path.isRoot()) {
+            return api == ApiVersion.V2 ? path.toString() : "";
         }
-        return KeyNames.text(path) + page.cluster().session().access().separator();
+        return path.toString() + page.cluster().session().access().separator();
     }
 
     @Override

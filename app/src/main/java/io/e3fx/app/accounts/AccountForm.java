@@ -3,14 +3,13 @@ package io.e3fx.app.accounts;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,10 +71,9 @@ record AccountForm(String name, String password, String again, Set<String> roles
 
     private Optional<Wrong> wrongKeys() {
         return switch (permission.keys()) {
-            case Keys.Key(String key) when key.isEmpty() -> Optional.of(Wrong.KEYS);
-            case Keys.Range(String first, String end)
-            when !end.isEmpty() && Arrays.compareUnsigned(ByteText.bytes(first), ByteText.bytes(end)) >= 0 ->
-                Optional.of(Wrong.ORDER);
+            case Keys.Key(Bytes key) when key.isEmpty() -> Optional.of(Wrong.KEYS);
+            case Keys.Range(Bytes first, Bytes end)
+            when !end.isEmpty() && first.compareTo(end) >= 0 -> Optional.of(Wrong.ORDER);
             case Keys.Key _, Keys.Prefix _, Keys.Range _ -> Optional.empty();
         };
     }

@@ -10,6 +10,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.User;
@@ -178,11 +179,11 @@ final class AccountsView extends BorderPane implements AutoCloseable {
 
     private static String words(Keys keys, Texts texts) {
         return switch (keys) {
-            case Keys.Key(String name) -> name;
-            case Keys.Prefix(String start) when start.isEmpty() -> texts.get("accounts.keys.all");
-            case Keys.Prefix(String start) -> texts.get("accounts.keys.PREFIX.words", start);
-            case Keys.Range(String first, String end) when end.isEmpty() -> texts.get("accounts.keys.from", first);
-            case Keys.Range(String first, String end) -> texts.get("accounts.keys.RANGE.words", first, end);
+            case Keys.Key(Bytes name) -> name.toString();
+            case Keys.Prefix(Bytes start) when start.isEmpty() -> texts.get("accounts.keys.all");
+            case Keys.Prefix(Bytes start) -> texts.get("accounts.keys.PREFIX.words", start);
+            case Keys.Range(Bytes first, Bytes end) when end.isEmpty() -> texts.get("accounts.keys.from", first);
+            case Keys.Range(Bytes first, Bytes end) -> texts.get("accounts.keys.RANGE.words", first, end);
         };
     }
 

@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
@@ -73,9 +74,9 @@ final class PermissionFields extends VBox {
     Permission permission() {
         return new Permission(
                 switch (kind.getValue()) {
-                    case KEY -> new Keys.Key(first.getText());
-                    case PREFIX -> new Keys.Prefix(first.getText());
-                    case RANGE -> new Keys.Range(first.getText(), end.getText());
+                    case KEY -> new Keys.Key(Bytes.parse(first.getText()));
+                    case PREFIX -> new Keys.Prefix(Bytes.parse(first.getText()));
+                    case RANGE -> new Keys.Range(Bytes.parse(first.getText()), Bytes.parse(end.getText()));
                 },
                 access.getValue());
     }

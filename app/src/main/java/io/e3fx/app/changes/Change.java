@@ -1,8 +1,10 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -23,7 +25,7 @@ import java.util.Optional;
 public record Change(
         Instant at,
         Action action,
-        String key,
+        Key key,
         Optional<KeyNode> before,
         Optional<KeyNode> after,
         long modifiedIndex,
@@ -91,7 +93,7 @@ public record Change(
     }
 
     /** The same for one that was sent as it is. */
-    static Change unknown(Action action, String key, Instant at) {
+    static Change unknown(Action action, Key key, Instant at) {
         return new Change(
                 at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
     }
@@ -108,7 +110,7 @@ public record Change(
         if (node.isDirectory()) {
             return Optional.of(isNew ? new Write.CreateDirectory(key, ttl) : new Write.UpdateDirectory(key, ttl));
         }
-        String value = node.value().orElse("");
+        Bytes value = node.value().orElse(Bytes.EMPTY);
         return Optional.of(
                 isNew ? new Write.Create(key, value, ttl) : new Write.Swap(key, value, ttl, same(before.get())));
     }
@@ -123,11 +125,11 @@ public record Change(
 
     /** How many characters it holds, as the measure of its place in memory. */
     long size() {
-        return key.length() + size(before) + size(after);
+        return key.bytes().size() + size(before) + size(after);
     }
 
     private static long size(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).map(String::length).orElse(0);
+        return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
     }
 
     private static Action action(Write write) {

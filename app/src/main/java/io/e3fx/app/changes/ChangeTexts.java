@@ -4,7 +4,6 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 
 /** Says changes, tasks and what went wrong in the user's language. Immutable. */
 public final class ChangeTexts {
@@ -79,7 +78,9 @@ public final class ChangeTexts {
 
     /** Why something can not be made where this is, or below it. */
     public static String inTheWay(KeyNode there, Texts texts) {
-        return texts.get(there.isDirectory() ? "trouble.directory" : "trouble.key", KeyNames.text(there.key()));
+        return texts.get(
+                there.isDirectory() ? "trouble.directory" : "trouble.key",
+                there.key().toString());
     }
 
     static Icon icon(JournalEntry entry) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.compare.ComparisonView;
+import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
@@ -40,7 +41,7 @@ final class ChangedDialog extends RequestDialog {
                 texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
-        content().getChildren().addAll(Nodes.label(changed.key(), "dialog-path"), sentence, comparison);
+        content().getChildren().addAll(Nodes.label(changed.key().toString(), "dialog-path"), sentence, comparison);
         widen();
         onClosed(comparison::close);
     }
@@ -52,7 +53,7 @@ final class ChangedDialog extends RequestDialog {
     }
 
     private static String value(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).orElse("");
+        return node.flatMap(KeyNode::value).map(ByteKind::readable).orElse("");
     }
 
     private static String side(Optional<KeyNode> node, Texts texts) {

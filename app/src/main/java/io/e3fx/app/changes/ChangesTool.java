@@ -13,6 +13,8 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.app.text.UndoableText;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Write;
 import java.util.List;
 import javafx.beans.property.StringProperty;
@@ -70,12 +72,12 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     @Override
-    public void open(String path) {
+    public void open(Key path) {
         page.cluster().keys().reveal(path);
     }
 
     @Override
-    public void copyValue(String value) {
+    public void copyValue(Bytes value) {
         copies.copyValue(value);
     }
 

@@ -4,6 +4,7 @@ import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class ChangesViewModel {
     /** What a person must know or decide. */
     public interface Talk {
         /** Values would be written back in which bytes are lost: only if the person wants it, goes on. */
-        void askAboutLostBytes(List<String> keys, Runnable goOn);
+        void askAboutLostBytes(List<Key> keys, Runnable goOn);
 
         /** Something will be taken back, or done again; goes on at once where nobody has to be asked. */
         default void askBefore(Direction direction, JournalEntry entry, Runnable goOn) {
@@ -80,7 +81,7 @@ public final class ChangesViewModel {
     }
 
     /** What was done when a change of the key was made through this window; absent if it was not. */
-    public Optional<TaskLabel.Activity> ownActivity(String key, long modifiedIndex) {
+    public Optional<TaskLabel.Activity> ownActivity(Key key, long modifiedIndex) {
         return own.activity(key, modifiedIndex);
     }
 
@@ -103,7 +104,7 @@ public final class ChangesViewModel {
         if (isUnderWay) {
             return;
         }
-        List<String> damaged = UndoRun.damaged(entry, direction);
+        List<Key> damaged = UndoRun.damaged(entry, direction);
         if (damaged.isEmpty()) {
             start(entry, direction, talk);
         } else {

@@ -10,6 +10,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.util.Optional;
@@ -32,10 +34,10 @@ public final class EntryPane extends VBox implements AutoCloseable {
     /** What the pane asks of the window around it. */
     public interface Actions {
         /** Shows this key. */
-        void open(String path);
+        void open(Key path);
 
         /** Puts a value on the clipboard. */
-        void copyValue(String value);
+        void copyValue(Bytes value);
 
         /** Puts a request on the clipboard, as a line for this program. */
         void copyAs(Write request, Program program);
@@ -144,7 +146,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         private final Label facts = Nodes.label("", "footer-text");
         private final TextArea value = new FormArea();
         private final Button copy;
-        private String whole = "";
+        private Bytes whole = Bytes.EMPTY;
 
         Side(String name) {
             value.setEditable(false);
@@ -170,7 +172,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         }
 
         void show(Optional<KeyNode> node) {
-            whole = node.flatMap(KeyNode::value).orElse("");
+            whole = node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
             facts.setText(facts(node));
             String readable = ByteKind.readable(whole);
             value.setText(

@@ -1,5 +1,6 @@
 package io.e3fx.app.changes;
 
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Journal {
     }
 
     /** A state of a key that the cluster had once: for a directory, whose index stays, its time. */
-    private record Version(String key, long modifiedIndex, Optional<Instant> expiration) {
+    private record Version(Key key, long modifiedIndex, Optional<Instant> expiration) {
         static Version of(KeyNode node) {
             return node.isDirectory()
                     ? new Version(node.key(), 0, node.expiration())

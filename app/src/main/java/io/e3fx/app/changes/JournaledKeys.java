@@ -8,6 +8,7 @@ import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Write;
@@ -64,13 +65,13 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public ReadResult list(String directory, Listing listing) {
+    public ReadResult list(Key directory, Listing listing) {
         return keys.list(directory, listing);
     }
 
     @Override
     public WriteResult write(Write write) {
-        TaskLabel label = new TaskLabel(TaskLabel.Activity.WRITE, write.key());
+        TaskLabel label = new TaskLabel(TaskLabel.Activity.WRITE, write.key().toString());
         return write(write, keeper.nextNumber(), label);
     }
 
@@ -111,7 +112,8 @@ public final class JournaledKeys implements KeyAccess {
             changeOf(request, result)
                     .ifPresent(change -> record(
                             keeper.nextNumber(),
-                            new TaskLabel(TaskLabel.Activity.REQUEST, change.key()),
+                            new TaskLabel(
+                                    TaskLabel.Activity.REQUEST, change.key().toString()),
                             List.of(change)));
         } else if (result instanceof RunResult.Answered(RawReply reply, var _) && isWrittenByV3(request, reply)) {
             Matcher revision = REVISION.matcher(reply.body());
@@ -148,7 +150,7 @@ public final class JournaledKeys implements KeyAccess {
             case RunResult.NotAnswered(Problem.Unknown _) ->
                 Optional.of(Change.unknown(
                         request.method().equals("DELETE") ? Action.DELETE : Action.SET,
-                        request.path().substring(KEYS.length()),
+                        Key.of(request.path().substring(KEYS.length())),
                         now));
             case RunResult.NotAnswered _ -> Optional.empty();
         };
@@ -159,7 +161,7 @@ public final class JournaledKeys implements KeyAccess {
         WriteResult result = keys.write(write);
         if (result instanceof WriteResult.Done(Event event)) {
             own.note(event, activity);
-            if (write instanceof Write.Refresh || event.node().key().contains("/_")) {
+            if (write instanceof Write.Refresh || event.node().key().isInHidden()) {
                 silent.accept(event);
             }
         }
@@ -233,7 +235,7 @@ public final class JournaledKeys implements KeyAccess {
         }
 
         @Override
-        public ReadResult list(String directory, Listing listing) {
+        public ReadResult list(Key directory, Listing listing) {
             return keys.list(directory, listing);
         }
 

@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
@@ -16,7 +17,7 @@ final class LostBytesDialog extends RequestDialog {
 
     private final Runnable goOn;
 
-    LostBytesDialog(Window owner, List<String> keys, Texts texts, Runnable goOn) {
+    LostBytesDialog(Window owner, List<Key> keys, Texts texts, Runnable goOn) {
         super(
                 owner,
                 Icon.WARNING,
@@ -24,7 +25,9 @@ final class LostBytesDialog extends RequestDialog {
                 button(texts.get("changes.lost.action"), ButtonBar.ButtonData.OK_DONE),
                 button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.goOn = goOn;
-        keys.stream().limit(MOST_SHOWN).forEach(key -> content().getChildren().add(Nodes.label(key, "dialog-path")));
+        keys.stream()
+                .limit(MOST_SHOWN)
+                .forEach(key -> content().getChildren().add(Nodes.label(key.toString(), "dialog-path")));
         if (keys.size() > MOST_SHOWN) {
             content().getChildren().add(Nodes.label("\u2026", "dialog-path"));
         }

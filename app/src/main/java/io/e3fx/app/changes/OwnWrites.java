@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ final class OwnWrites {
     /** As many as one copy or removal may write; a draft is told of a change long before so many more have followed. */
     static final int MOST = 10_000;
 
-    private record Written(String key, TaskLabel.Activity activity) {}
+    private record Written(Key key, TaskLabel.Activity activity) {}
 
     private final int most;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
@@ -34,7 +35,7 @@ final class OwnWrites {
 
     /** Takes in that all that was changed at this revision of the v3 API was changed here. */
     void noteAll(long revision, TaskLabel.Activity activity) {
-        note(revision, new Written("", activity));
+        note(revision, new Written(Key.ROOT, activity));
     }
 
     private synchronized void note(long index, Written written) {
@@ -45,9 +46,9 @@ final class OwnWrites {
     }
 
     /** What was done when this change of the key, or of a directory above it, was made here; absent if it was not. */
-    synchronized Optional<TaskLabel.Activity> activity(String key, long modifiedIndex) {
+    synchronized Optional<TaskLabel.Activity> activity(Key key, long modifiedIndex) {
         return Optional.ofNullable(newest.get(modifiedIndex))
-                .filter(written -> key.equals(written.key()) || key.startsWith(written.key() + "/"))
+                .filter(written -> key.isAtOrBelow(written.key()))
                 .map(Written::activity);
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
@@ -8,7 +9,7 @@ import java.util.Optional;
 public sealed interface TaskFailure {
 
     /** Which key. */
-    String key();
+    Key key();
 
     /**
      * Someone has changed it since it was read, so it was not touched.
@@ -16,41 +17,41 @@ public sealed interface TaskFailure {
      * @param wanted what would have been written; absent for a removal
      * @param now what is there; absent when nothing is, or it could not be read
      */
-    record Changed(String key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
+    record Changed(Key key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
 
     /** There is something of that name already. */
-    record Exists(String key) implements TaskFailure {}
+    record Exists(Key key) implements TaskFailure {}
 
     /**
      * It can not be made.
      *
      * @param there a key where a directory would be, or the reverse; here or above
      */
-    record InTheWay(String key, KeyNode there) implements TaskFailure {}
+    record InTheWay(Key key, KeyNode there) implements TaskFailure {}
 
     /** The directory is not empty although nothing is listed in it: hidden keys remain. */
-    record HiddenRemain(String key) implements TaskFailure {}
+    record HiddenRemain(Key key) implements TaskFailure {}
 
     /** Its time to live ran out before it was its turn. */
-    record RanOut(String key) implements TaskFailure {}
+    record RanOut(Key key) implements TaskFailure {}
 
     /** It has a lease whose TTL could not be read. */
-    record UnknownTtl(String key) implements TaskFailure {}
+    record UnknownTtl(Key key) implements TaskFailure {}
 
     /** It has no TTL to extend. */
-    record Permanent(String key) implements TaskFailure {}
+    record Permanent(Key key) implements TaskFailure {}
 
     /** Writing it would destroy bytes that were not shown. */
-    record LostBytes(String key) implements TaskFailure {}
+    record LostBytes(Key key) implements TaskFailure {}
 
     /** It can not be undone. */
-    record Impossible(String key, UndoRefusal refusal) implements TaskFailure {}
+    record Impossible(Key key, UndoRefusal refusal) implements TaskFailure {}
 
     /** The cluster refused or could not be asked. */
-    record Failed(String key, Problem problem) implements TaskFailure {}
+    record Failed(Key key, Problem problem) implements TaskFailure {}
 
     /** It was sent and not answered. */
-    record Unknown(String key) implements TaskFailure {}
+    record Unknown(Key key) implements TaskFailure {}
 
     /** Whether the keys after it would fail too: the cluster does not answer, or is another one. */
     default boolean endsAll() {

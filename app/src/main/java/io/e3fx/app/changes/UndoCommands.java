@@ -3,6 +3,7 @@ package io.e3fx.app.changes;
 import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.page.Page;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 
 /** Takes changes of one cluster back, or makes them again, and asks and tells what there is to it. Confined to the FX thread. */
@@ -30,7 +31,7 @@ public final class UndoCommands implements ChangesViewModel.Talk {
     }
 
     @Override
-    public void askAboutLostBytes(List<String> damaged, Runnable goOn) {
+    public void askAboutLostBytes(List<Key> damaged, Runnable goOn) {
         new LostBytesDialog(page.host().window(), damaged, page.context().texts(), goOn).show();
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.changes;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
@@ -68,7 +69,7 @@ sealed interface UndoRequest {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
         return new Send(new Write.Swap(
                 to.key(),
-                to.value().orElse(""),
+                to.value().orElse(Bytes.EMPTY),
                 new Ttl.Unchanged(Optional.of(new Ttl.Seconds(Math.max(1, left)))),
                 Condition.prevIndex(from.modifiedIndex())));
     }
@@ -84,7 +85,7 @@ sealed interface UndoRequest {
         return new Send(
                 node.isDirectory()
                         ? new Write.CreateDirectory(node.key(), ttl)
-                        : new Write.Create(node.key(), node.value().orElse(""), ttl));
+                        : new Write.Create(node.key(), node.value().orElse(Bytes.EMPTY), ttl));
     }
 
     private static UndoRequest replace(KeyNode from, KeyNode to, Ttl ttl) {
@@ -95,7 +96,7 @@ sealed interface UndoRequest {
         return new Send(
                 ttl instanceof Ttl.Seconds seconds && from.value().equals(to.value())
                         ? new Write.Refresh(to.key(), seconds, Optional.of(same))
-                        : new Write.Swap(to.key(), to.value().orElse(""), ttl, same));
+                        : new Write.Swap(to.key(), to.value().orElse(Bytes.EMPTY), ttl, same));
     }
 
     /** Its lease, or what would remain of its TTL; absent when that would have run out. */

@@ -5,8 +5,10 @@ import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ final class UndoRun implements Job {
     private final Direction direction;
 
     /** Values of a move that could not be written; a key that holds one of them must stay. */
-    private final Set<String> unwritten = new HashSet<>();
+    private final Set<Bytes> unwritten = new HashSet<>();
 
     /** Whether a move has deleted a source without learning its value: then any target may be the only copy. */
     private boolean isUncertain;
@@ -37,7 +39,7 @@ final class UndoRun implements Job {
     }
 
     /** The keys whose value would be written with characters that stand for bytes which are lost. */
-    static List<String> damaged(JournalEntry entry, Direction direction) {
+    static List<Key> damaged(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isToBeTaken(item, direction))
                 .map(JournalEntry.Item::change)

@@ -2,6 +2,7 @@ package io.e3fx.app.changes;
 
 import io.e3fx.app.editor.OwnChanges;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -9,7 +10,7 @@ import javafx.beans.value.ObservableValue;
 public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
 
     @Override
-    public Optional<String> way(String key, long modifiedIndex) {
+    public Optional<String> way(Key key, long modifiedIndex) {
         return changes.ownActivity(key, modifiedIndex).map(activity -> texts.get("activity." + activity + ".way"));
     }
 

@@ -3,13 +3,12 @@ package io.e3fx.app.connect;
 import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.File;
 import java.util.EnumMap;
 import java.util.Map;
@@ -71,9 +70,9 @@ final class ConnectFields extends VBox {
         api.setConverter(
                 words(value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
         api.setValue(Optional.empty());
-        start.setPromptText(ClusterAccess.ROOT);
-        KeyNames.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
-        separator.setValue(KeyNames.SLASH);
+        start.setPromptText(Key.ROOT.toString());
+        Key.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
+        separator.setValue(Key.SLASH);
         separator.setTooltip(new Tooltip(texts.get("connect.separator.tooltip")));
         separator.setAccessibleHelp(texts.get("connect.separator.tooltip"));
         keychain.setText(texts.get("connection.keychain"));

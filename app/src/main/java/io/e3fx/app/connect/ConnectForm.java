@@ -6,8 +6,8 @@ import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ public record ConnectForm(
 
     /** An address alone. */
     public static ConnectForm of(String addresses) {
-        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), KeyNames.SLASH);
+        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), Key.SLASH);
     }
 
     /**
@@ -139,12 +139,12 @@ public record ConnectForm(
                     credentials,
                     isPlain ? Optional.empty() : Optional.of(ClusterAccess.Tls.read(tls, files.password())),
                     map,
-                    ClusterAccess.ROOT,
+                    Key.ROOT,
                     ApiVersion.V2,
                     cautions,
                     separator);
             // The v2 API knows slashes alone, so that anything else is meant for v3.
-            ApiVersion api = separator == KeyNames.SLASH ? ApiVersion.V2 : ApiVersion.V3;
+            ApiVersion api = separator == Key.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start));
         } catch (IOException | InvalidPathException e) {
             throw new WrongException(Field.TLS, String.valueOf(e.getMessage()));

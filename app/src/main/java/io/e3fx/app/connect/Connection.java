@@ -4,7 +4,6 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.Optional;
 
 /**
@@ -73,7 +72,7 @@ public record Connection(
                 "",
                 access.tls().map(tls -> ConnectForm.Files.of(tls.files())).orElseGet(ConnectForm.Files::none),
                 ConnectForm.lines(access.addresses().reachable()),
-                access.start().equals(ClusterAccess.ROOT) ? "" : KeyNames.text(access.start()),
+                access.start().isRoot() ? "" : access.start().toString(),
                 access.cautions(),
                 access.separator());
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);

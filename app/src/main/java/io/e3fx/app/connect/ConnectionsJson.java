@@ -5,9 +5,9 @@ import io.e3fx.app.connect.Connection.Kind;
 import io.e3fx.app.connect.Connection.Secrets;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class ConnectionsJson {
         json = with(json, "check", word(form.files().check()));
         json = with(json, "mapping", form.mapping());
         json = with(json, "start", form.start());
-        json = with(json, "separator", form.separator() == KeyNames.SLASH ? "" : "" + form.separator());
+        json = with(json, "separator", form.separator() == Key.SLASH ? "" : "" + form.separator());
         return form.cautions().contains(WriteCaution.READ_ONLY) ? json.with(READ_ONLY, true) : json;
     }
 
@@ -103,9 +103,9 @@ public final class ConnectionsJson {
                         json.text("mapping"),
                         json.text("start"),
                         cautions,
-                        separator.length() == 1 && KeyNames.SEPARATORS.contains(separator)
+                        separator.length() == 1 && Key.SEPARATORS.contains(separator)
                                 ? separator.charAt(0)
-                                : KeyNames.SLASH));
+                                : Key.SLASH));
     }
 
     private static String word(Enum<?> value) {

@@ -9,7 +9,6 @@ import io.e3fx.app.terminal.RequestText;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.KeyNode;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -23,8 +22,6 @@ import javafx.scene.layout.VBox;
 
 /** What is known of a key beside its value: indexes, size, time to live, and the requests for it as curl lines. */
 public final class DetailsView extends ScrollPane implements AutoCloseable {
-
-    private static final String ROOT = "/";
 
     private static final Pattern JSON_VALUE = Pattern.compile("\"value\":\"[^\"]*+\"");
 
@@ -91,11 +88,12 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             property("details.modifiedIndex", "modified-index", Texts.number(now.modifiedIndex()));
             property("details.createdIndex", "created-index", Texts.number(now.createdIndex()));
         }
+        if (now.version() > 0) {
+            property("details.version", "version", Texts.number(now.version()));
+        }
         now.value()
-                .ifPresent(value -> property(
-                        "details.size",
-                        "size",
-                        texts.get("details.bytes", Texts.number(value.getBytes(StandardCharsets.UTF_8).length))));
+                .ifPresent(value ->
+                        property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
         property("details.kind", "kind", texts.get(now.isDirectory() ? "details.directory" : "details.key"));
         addTime(now);
         addCurl(now);
@@ -104,7 +102,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     /** A directory of the v3 API is there with its keys: it has no time of its own. */
     private void addTime(KeyNode node) {
         boolean hasTime = api == ApiVersion.V2 || !node.isDirectory();
-        if (hasTime && !node.key().equals(ROOT)) {
+        if (hasTime && !node.key().isRoot()) {
             ttl.show(node);
             content.getChildren().add(ttl);
         }

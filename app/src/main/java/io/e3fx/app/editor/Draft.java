@@ -1,5 +1,7 @@
 package io.e3fx.app.editor;
 
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
@@ -10,12 +12,12 @@ import java.util.Optional;
  * @param text what is typed
  * @param merge how it is being put together with what others have made of the key
  */
-record Draft(KeyNode base, String text, Optional<UnfinishedMerge> merge) {
+record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
 
     private static final int BYTES_A_CHARACTER = 2;
 
     /** One that is not being merged. */
-    Draft(KeyNode base, String text) {
+    Draft(KeyNode base, Bytes text) {
         this(base, text, Optional.empty());
     }
 
@@ -23,16 +25,16 @@ record Draft(KeyNode base, String text, Optional<UnfinishedMerge> merge) {
         return new Draft(base, text);
     }
 
-    String key() {
+    Key key() {
         return base.key();
     }
 
     /** How much room it takes in memory, about. */
     long bytes() {
         return (long) BYTES_A_CHARACTER
-                * (key().length()
-                        + base.value().map(String::length).orElse(0)
-                        + text.length()
+                * (key().bytes().size()
+                        + base.value().map(Bytes::size).orElse(0)
+                        + text.size()
                         + merge.map(UnfinishedMerge::characters).orElse(0));
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.editor;
 
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -61,9 +62,15 @@ final class DraftFiles {
                 break;
             }
             Optional<Draft> draft = read(file);
-            draft.ifPresent(drafts::add);
             if (draft.isEmpty()) {
                 damaged.add(setAside(file));
+                continue;
+            }
+            drafts.add(draft.get());
+            // Format 1 derived the name from another spelling of the key.
+            Path expected = file(draft.get().key());
+            if (!Files.exists(expected)) {
+                Files.move(file, expected);
             }
         }
         return new Found(drafts, damaged);
@@ -157,9 +164,10 @@ final class DraftFiles {
     }
 
     /** A key may be longer than a file's name and hold what no file's name may. */
-    private Path file(String key) {
+    private Path file(Key key) {
+        String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_16BE));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_16BE));
             return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);

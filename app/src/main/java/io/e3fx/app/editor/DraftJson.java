@@ -1,6 +1,9 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.compare.MergeProgress;
+import io.e3fx.app.session.Format1;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -16,10 +19,11 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 
-/** A draft as JSON, which is ASCII: half of a surrogate pair is no UTF-8 and would be lost. Thread-safe. */
+/** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. Thread-safe. */
 final class DraftJson {
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
+    private static final String BASE64 = "Base64";
 
     private final JsonFactory json =
             JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -29,9 +33,11 @@ final class DraftJson {
         try (JsonGenerator out = json.createGenerator(ObjectWriteContext.empty(), text)) {
             out.writeStartObject();
             out.writeNumberProperty("version", VERSION);
-            out.writeStringProperty("key", draft.key());
+            write(out, "key", draft.key().bytes());
+            out.writeStringProperty("separator", String.valueOf(draft.key().separator()));
+            out.writeBooleanProperty("own", draft.key().isOwn());
             writeNode(out, draft.base(), Names.BASE);
-            out.writeStringProperty("text", draft.text());
+            write(out, "text", draft.text());
             draft.merge().ifPresent(merge -> {
                 writeNode(out, merge.theirs(), Names.THEIRS);
                 out.writeStringProperty("merged", merge.progress().text());
@@ -58,13 +64,13 @@ final class DraftJson {
             }
             require(in.currentToken() == JsonToken.END_OBJECT);
         }
-        require(field(fields, "version").equals(String.valueOf(VERSION)));
+        require(isFormat1(fields) || field(fields, "version").equals(String.valueOf(VERSION)));
         Optional<UnfinishedMerge> merge = fields.containsKey("merged")
                 ? Optional.of(new UnfinishedMerge(
                         node(fields, Names.THEIRS),
                         MergeProgress.parse(field(fields, "merged"), field(fields, "conflicts"))))
                 : Optional.empty();
-        return new Draft(node(fields, Names.BASE), field(fields, "text"), merge);
+        return new Draft(node(fields, Names.BASE), bytes(fields, "text"), merge);
     }
 
     /** What the parts of a node are called. */
@@ -75,7 +81,7 @@ final class DraftJson {
     }
 
     private static void writeNode(JsonGenerator out, KeyNode node, Names names) {
-        out.writeStringProperty(names.value(), node.value().orElse(""));
+        write(out, names.value(), node.value().orElse(Bytes.EMPTY));
         out.writeNumberProperty(names.modifiedIndex(), node.modifiedIndex());
         out.writeNumberProperty(names.createdIndex(), node.createdIndex());
         node.expiration().ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
@@ -86,15 +92,44 @@ final class DraftJson {
 
     private static KeyNode node(Map<String, String> fields, Names names) {
         return new KeyNode(
-                field(fields, "key"),
-                Optional.of(field(fields, names.value())),
+                key(fields),
+                Optional.of(bytes(fields, names.value())),
                 false,
                 Optional.ofNullable(fields.get(names.expiration())).map(Instant::parse),
                 Optional.empty(),
                 List.of(),
                 Long.parseLong(field(fields, names.modifiedIndex())),
                 Long.parseLong(field(fields, names.createdIndex())),
-                Long.parseLong(fields.getOrDefault(names.lease(), "0")));
+                Long.parseLong(fields.getOrDefault(names.lease(), "0")),
+                0);
+    }
+
+    private static void write(JsonGenerator out, String name, Bytes value) {
+        if (value.isText()) {
+            out.writeStringProperty(name, value.text());
+        } else {
+            out.writeStringProperty(name + BASE64, value.base64());
+        }
+    }
+
+    private static boolean isFormat1(Map<String, String> fields) {
+        return field(fields, "version").equals("1");
+    }
+
+    private static Bytes bytes(Map<String, String> fields, String name) {
+        if (isFormat1(fields)) {
+            return Format1.value(field(fields, name));
+        }
+        return fields.containsKey(name) ? Bytes.of(field(fields, name)) : Bytes.ofBase64(field(fields, name + BASE64));
+    }
+
+    private static Key key(Map<String, String> fields) {
+        if (isFormat1(fields)) {
+            return Format1.key(field(fields, "key"));
+        }
+        String separator = field(fields, "separator");
+        require(separator.length() == 1);
+        return new Key(bytes(fields, "key"), separator.charAt(0), Boolean.parseBoolean(field(fields, "own")));
     }
 
     private static String field(Map<String, String> fields, String name) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.fx.Background;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,10 +34,10 @@ final class DraftKeeper {
     private final List<Page> pages = new ArrayList<>();
 
     /** Those that no page has. */
-    private final Map<String, Draft> resting = new HashMap<>();
+    private final Map<Key, Draft> resting = new HashMap<>();
 
     private final Object waiting = new Object();
-    private Map<String, Draft> wanted = Map.of();
+    private Map<Key, Draft> wanted = Map.of();
     private boolean isScheduled;
 
     private boolean isLoading;
@@ -109,7 +110,7 @@ final class DraftKeeper {
         }
     }
 
-    private boolean isElsewhere(String key, Page page) {
+    private boolean isElsewhere(Key key, Page page) {
         return pages.stream()
                 .anyMatch(other ->
                         other != page && other.editor.draftsProperty().get().containsKey(key));
@@ -122,14 +123,14 @@ final class DraftKeeper {
     }
 
     /** All that is to be on the disk; of two drafts of a key that were begun before it was known, the first page's. */
-    private Map<String, Draft> all() {
-        Map<String, Draft> all = new HashMap<>(resting);
+    private Map<Key, Draft> all() {
+        Map<Key, Draft> all = new HashMap<>(resting);
         pages.forEach(page -> page.editor.draftsProperty().get().forEach(all::putIfAbsent));
         return Map.copyOf(all);
     }
 
     private void keep() {
-        Map<String, Draft> next = all();
+        Map<Key, Draft> next = all();
         synchronized (waiting) {
             wanted = next;
             if (isScheduled) {
@@ -145,7 +146,7 @@ final class DraftKeeper {
                 this::written);
     }
 
-    private Map<String, Draft> take() {
+    private Map<Key, Draft> take() {
         synchronized (waiting) {
             isScheduled = false;
             return wanted;

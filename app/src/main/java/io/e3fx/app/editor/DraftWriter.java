@@ -1,5 +1,6 @@
 package io.e3fx.app.editor;
 
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ final class DraftWriter {
 
     private final DraftFiles files;
     private final DraftLimits limits;
-    private final Map<String, Draft> written = new HashMap<>();
+    private final Map<Key, Draft> written = new HashMap<>();
 
     /** Files of which nothing is known. */
     DraftWriter(DraftFiles files, DraftLimits limits) {
@@ -27,7 +28,7 @@ final class DraftWriter {
      * @param problem the first thing that could not be written; the next attempt tries all of it again
      * @param leftOut keys for whose drafts there is no room
      */
-    record Outcome(Optional<String> problem, List<String> leftOut) {}
+    record Outcome(Optional<String> problem, List<Key> leftOut) {}
 
     /** What the files hold. */
     synchronized DraftFiles.Found load() throws IOException {
@@ -37,9 +38,9 @@ final class DraftWriter {
     }
 
     /** Writes what is new, removes what is not wanted any more. Who is on the disk keeps the room. */
-    synchronized Outcome write(Map<String, Draft> wanted) {
+    synchronized Outcome write(Map<Key, Draft> wanted) {
         List<String> problems = new ArrayList<>();
-        List<String> leftOut = new ArrayList<>();
+        List<Key> leftOut = new ArrayList<>();
         for (Draft draft : List.copyOf(written.values())) {
             if (!wanted.containsKey(draft.key()) && attempt(problems, () -> files.remove(draft))) {
                 written.remove(draft.key());
@@ -59,7 +60,7 @@ final class DraftWriter {
         return new Outcome(problems.stream().findFirst(), List.copyOf(leftOut));
     }
 
-    private List<Draft> ordered(Map<String, Draft> wanted) {
+    private List<Draft> ordered(Map<Key, Draft> wanted) {
         return wanted.values().stream()
                 .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
                         .thenComparing(Draft::key))

@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.fx.Background;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ public final class Drafts {
     /** Told what becomes of drafts. */
     public interface Listener {
         /** The drafts of these keys, one at least, came back. */
-        void restored(List<String> keys);
+        void restored(List<Key> keys);
 
         /** So many files could not be read and were set aside. */
         void damaged(int count);
@@ -51,7 +52,7 @@ public final class Drafts {
         record NotWritten(String problem) implements Trouble {}
 
         /** There are too many drafts, or too large ones. */
-        record NoRoom(List<String> keys) implements Trouble {}
+        record NoRoom(List<Key> keys) implements Trouble {}
     }
 
     /** The folder of all drafts. */

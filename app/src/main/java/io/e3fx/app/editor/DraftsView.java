@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class DraftsView extends StackPane implements AutoCloseable {
 
     private final EditorViewModel model;
-    private final Consumer<String> open;
+    private final Consumer<Key> open;
     private final Texts texts;
-    private final ListView<String> list = new ListView<>();
+    private final ListView<Key> list = new ListView<>();
     private final EmptyState empty = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -34,7 +35,7 @@ public final class DraftsView extends StackPane implements AutoCloseable {
      *
      * @param open shows a key in a tab of its own
      */
-    public DraftsView(EditorViewModel model, Consumer<String> open, Texts texts) {
+    public DraftsView(EditorViewModel model, Consumer<Key> open, Texts texts) {
         this.model = model;
         this.open = open;
         this.texts = texts;
@@ -58,13 +59,13 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    private Optional<String> chosen() {
+    private Optional<Key> chosen() {
         return Optional.ofNullable(list.getSelectionModel().getSelectedItem());
     }
 
-    private void show(Set<String> keys) {
-        Optional<String> chosen = chosen();
-        List<String> sorted = keys.stream().sorted().toList();
+    private void show(Set<Key> keys) {
+        Optional<Key> chosen = chosen();
+        List<Key> sorted = keys.stream().sorted().toList();
         list.getItems().setAll(sorted);
         chosen.filter(keys::contains)
                 .ifPresentOrElse(
@@ -75,7 +76,7 @@ public final class DraftsView extends StackPane implements AutoCloseable {
     }
 
     /** One draft: its key, and what it is built on. */
-    private final class DraftCell extends ListCell<String> {
+    private final class DraftCell extends ListCell<Key> {
         DraftCell() {
             addEventHandler(MouseEvent.MOUSE_CLICKED, click -> {
                 if (click.getClickCount() == 2 && getItem() != null) {
@@ -85,9 +86,9 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         }
 
         @Override
-        protected void updateItem(@Nullable String key, boolean isEmpty) {
+        protected void updateItem(@Nullable Key key, boolean isEmpty) {
             super.updateItem(key, isEmpty);
-            Map<String, Draft> drafts = model.draftsProperty().get();
+            Map<Key, Draft> drafts = model.draftsProperty().get();
             Draft draft = key == null || isEmpty ? null : drafts.get(key);
             setText(
                     draft == null

@@ -2,6 +2,8 @@ package io.e3fx.app.editor;
 
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
@@ -15,17 +17,17 @@ public sealed interface EditState {
     record Nothing() implements EditState {}
 
     /** The node is being read. */
-    record Loading(String key) implements EditState {}
+    record Loading(Key key) implements EditState {}
 
     /**
      * The key or directory is not there, or not any more.
      *
      * @param how what has removed it; not known if it was not there when it was read
      */
-    record Gone(String key, Theirs.Removal how) implements EditState {}
+    record Gone(Key key, Theirs.Removal how) implements EditState {}
 
     /** It could not be read. */
-    record Unreadable(String key, Problem problem) implements EditState {}
+    record Unreadable(Key key, Problem problem) implements EditState {}
 
     /**
      * A key or directory is shown as the server has it.
@@ -60,27 +62,27 @@ public sealed interface EditState {
      * @param theirs what the server has meanwhile, if that is another value
      * @param note what came of the last attempt to save
      */
-    record Editing(KeyNode base, String draft, Theirs theirs, Note note) implements EditState {
+    record Editing(KeyNode base, Bytes draft, Theirs theirs, Note note) implements EditState {
         /** Whether a save would change anything. */
         public boolean isChanged() {
-            return !base.value().orElse("").equals(draft);
+            return !base.value().orElse(Bytes.EMPTY).equals(draft);
         }
 
         /** Whether the server has meanwhile got what was typed. */
         public boolean isAlreadyThere() {
             return theirs instanceof Theirs.Changed(KeyNode node)
-                    && node.value().orElse("").equals(draft);
+                    && node.value().orElse(Bytes.EMPTY).equals(draft);
         }
     }
 
     /** A save is under way. */
-    record Saving(KeyNode base, String draft, Theirs theirs) implements EditState {}
+    record Saving(KeyNode base, Bytes draft, Theirs theirs) implements EditState {}
 
     /** A save was refused because the key is no longer what was read; theirs is read for comparison. */
-    record Comparing(KeyNode base, String draft) implements EditState {}
+    record Comparing(KeyNode base, Bytes draft) implements EditState {}
 
     /** A save was sent and not answered; the key is read again to see what came of it. */
-    record Resolving(KeyNode base, String draft, String details) implements EditState {}
+    record Resolving(KeyNode base, Bytes draft, String details) implements EditState {}
 
     /** What the server has beside a draft. */
     sealed interface Theirs {
@@ -133,16 +135,16 @@ public sealed interface EditState {
     /** What happens to the editor. */
     sealed interface Input {
         /** A path was chosen. */
-        record Chosen(Optional<String> key) implements Input {}
+        record Chosen(Optional<Key> key) implements Input {}
 
         /** The key was read. */
         record Read(KeyNode node) implements Input {}
 
         /** The key was read and is not there. */
-        record NotThere(String key) implements Input {}
+        record NotThere(Key key) implements Input {}
 
         /** The key could not be read. */
-        record NotRead(String key, Problem problem) implements Input {}
+        record NotRead(Key key, Problem problem) implements Input {}
 
         /** Editing begins. */
         record Begin() implements Input {}
@@ -151,7 +153,7 @@ public sealed interface EditState {
         record Hold(Remark why) implements Input {}
 
         /** The draft is now this. */
-        record Typed(String draft) implements Input {}
+        record Typed(Bytes draft) implements Input {}
 
         /** The draft is to be saved. */
         record Save() implements Input {}
@@ -178,7 +180,7 @@ public sealed interface EditState {
         record ServerChanged(KeyNode node) implements Input {}
 
         /** The watch says the key is gone. */
-        record ServerRemoved(String key, long modifiedIndex, Theirs.Removal how) implements Input {}
+        record ServerRemoved(Key key, long modifiedIndex, Theirs.Removal how) implements Input {}
 
         /** The draft is given up. */
         record Revert() implements Input {}
@@ -195,7 +197,7 @@ public sealed interface EditState {
          * @param draft what came of it
          * @param theirs what was put into it; the next save compares with this
          */
-        record Merged(String draft, KeyNode theirs) implements Input {}
+        record Merged(Bytes draft, KeyNode theirs) implements Input {}
     }
 
     /** The state before anything was chosen. */
@@ -204,7 +206,7 @@ public sealed interface EditState {
     }
 
     /** The path that this is about. */
-    default Optional<String> path() {
+    default Optional<Key> path() {
         return switch (this) {
             case Nothing _ -> Optional.empty();
             case Loading loading -> Optional.of(loading.key());
@@ -219,7 +221,7 @@ public sealed interface EditState {
     }
 
     /** What was typed and not saved. */
-    default Optional<String> typed() {
+    default Optional<Bytes> typed() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.draft());
             case Saving saving -> Optional.of(saving.draft());

@@ -15,6 +15,8 @@ import io.e3fx.app.editor.EditState.Unreadable;
 import io.e3fx.app.editor.EditState.Viewing;
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
@@ -57,7 +59,7 @@ final class EditTransitions {
         };
     }
 
-    private static boolean isAbout(EditState state, String key) {
+    private static boolean isAbout(EditState state, Key key) {
         return state.path().filter(key::equals).isPresent();
     }
 
@@ -84,8 +86,8 @@ final class EditTransitions {
         return withTheirs(comparing.base(), comparing.draft(), node, new Note.Conflict());
     }
 
-    private static boolean isValue(KeyNode node, String draft) {
-        return !node.isDirectory() && node.value().orElse("").equals(draft);
+    private static boolean isValue(KeyNode node, Bytes draft) {
+        return !node.isDirectory() && node.value().orElse(Bytes.EMPTY).equals(draft);
     }
 
     private static boolean hasSameValue(KeyNode base, KeyNode now) {
@@ -102,7 +104,7 @@ final class EditTransitions {
     }
 
     /** Where only the index or the time to live is another, the draft is from now on one on what is there now. */
-    private static Editing withTheirs(KeyNode base, String draft, KeyNode now, Note note) {
+    private static Editing withTheirs(KeyNode base, Bytes draft, KeyNode now, Note note) {
         return hasSameValue(base, now)
                 ? new Editing(now, draft, SAME, afterRenewal(note))
                 : new Editing(base, draft, new Theirs.Changed(now), note);
@@ -112,7 +114,7 @@ final class EditTransitions {
         return note instanceof Note.Conflict ? new Note.Renewed() : note;
     }
 
-    private static EditState notThere(EditState state, String key) {
+    private static EditState notThere(EditState state, Key key) {
         return switch (state) {
             case Gone gone -> gone;
             case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
@@ -149,11 +151,11 @@ final class EditTransitions {
 
     private static EditState begin(EditState state) {
         return state instanceof Viewing viewing && !viewing.node().isDirectory()
-                ? new Editing(viewing.node(), viewing.node().value().orElse(""), SAME, NONE)
+                ? new Editing(viewing.node(), viewing.node().value().orElse(Bytes.EMPTY), SAME, NONE)
                 : state;
     }
 
-    private static EditState typed(EditState state, String draft) {
+    private static EditState typed(EditState state, Bytes draft) {
         return state instanceof Editing editing
                 ? new Editing(editing.base(), draft, editing.theirs(), afterTyping(editing.note()))
                 : state;
@@ -196,7 +198,7 @@ final class EditTransitions {
 
     /** The same draft with what has to be said before it is written, if there is something. */
     private static Optional<EditState> warned(Editing editing) {
-        return ValueWarning.of(editing.base().value().orElse(""), editing.draft())
+        return ValueWarning.of(editing.base().value().orElse(Bytes.EMPTY), editing.draft())
                 .map(warning ->
                         new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
     }

@@ -7,8 +7,10 @@ import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.fx.Banner;
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import java.util.function.Function;
@@ -177,7 +179,7 @@ final class EditorBanner {
                 texts.get(what + (way.isPresent() ? ".own" : ".title"), Texts.number(now.modifiedIndex())),
                 way.map(words -> ownSentence(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
                 small(texts.get("banner.showTheirs"), pages::showTheirChange),
-                mergeButton(),
+                mergeButton(editing, now),
                 small(texts.get("banner.keepMine"), model::keepMine),
                 small(texts.get(way.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
     }
@@ -188,7 +190,7 @@ final class EditorBanner {
 
     /** As much of a value as has room in a sentence, on one line. */
     private static String brief(KeyNode node) {
-        String value = node.value().orElse("");
+        String value = node.value().orElse(Bytes.EMPTY).text();
         String line = cut(value, LOOKED_AT).strip().replaceAll("\\s+", " ");
         String brief = cut(line, BRIEF);
         return brief.length() == line.length() && value.length() <= LOOKED_AT ? brief : brief + "\u2026";
@@ -230,9 +232,10 @@ final class EditorBanner {
         }
     }
 
-    private Node mergeButton() {
+    private Node mergeButton(EditState.Editing editing, KeyNode theirs) {
         Node button = small(texts.get("banner.merge"), pages::merge, Styles.ACCENT);
         button.setId("merge");
+        Nodes.show(button, EditorPages.canMerge(editing.base(), editing.draft(), theirs));
         return button;
     }
 

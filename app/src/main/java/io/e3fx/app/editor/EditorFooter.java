@@ -4,6 +4,7 @@ import io.e3fx.app.formats.ValueSize;
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -20,7 +21,7 @@ final class EditorFooter extends HBox {
     private final Label draft = Nodes.label("", "tag", "draft");
 
     /** What the labels say the size of; nothing yet. */
-    private @Nullable String counted;
+    private @Nullable Bytes counted;
 
     EditorFooter(Texts texts) {
         this.texts = texts;
@@ -29,7 +30,7 @@ final class EditorFooter extends HBox {
         getChildren().addAll(size, replaced, Nodes.spacer(), draft);
     }
 
-    void show(EditState state, KeyNode node, String value) {
+    void show(EditState state, KeyNode node, Bytes value) {
         if (!value.equals(counted)) {
             count(value);
         }
@@ -38,7 +39,7 @@ final class EditorFooter extends HBox {
         draft.setText(texts.get("editor.draft", Texts.number(node.modifiedIndex())));
     }
 
-    private void count(String value) {
+    private void count(Bytes value) {
         counted = value;
         ValueSize now = ValueSize.of(value);
         size.setText(texts.get("editor.size", Texts.number(now.byteCount()), now.lineCount()));

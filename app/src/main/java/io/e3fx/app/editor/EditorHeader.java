@@ -7,8 +7,8 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -34,7 +34,7 @@ final class EditorHeader extends HBox {
     private final Button revert;
     private final Button delete;
     private final ToggleButton compare = new ToggleButton();
-    private Optional<String> shownPath = Optional.empty();
+    private Optional<Key> shownPath = Optional.empty();
 
     /**
      * Of nothing.
@@ -124,9 +124,6 @@ final class EditorHeader extends HBox {
     }
 
     private void copyPath() {
-        model.stateProperty()
-                .get()
-                .path()
-                .ifPresent(path -> actions.copy(KeyNames.text(path), texts.get("copied.path")));
+        model.stateProperty().get().path().ifPresent(path -> actions.copy(path.text(), texts.get("copied.path")));
     }
 }

@@ -5,6 +5,8 @@ import io.e3fx.app.compare.MergeViewModel;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Subscriptions;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +44,7 @@ final class EditorPages implements AutoCloseable {
 
     private final EditorViewModel model;
     private final Background background;
-    private final Map<String, Page> pages = new HashMap<>();
+    private final Map<Key, Page> pages = new HashMap<>();
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(VALUE);
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -77,11 +79,19 @@ final class EditorPages implements AutoCloseable {
     /** Begins to put mine and theirs together. */
     void merge() {
         if (model.stateProperty().get() instanceof EditState.Editing editing
-                && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
-            String key = editing.base().key();
-            set(merging(value(editing.base()), editing.draft(), theirs, Optional.empty()));
+                && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)
+                && canMerge(editing.base(), editing.draft(), theirs)) {
+            Key key = editing.base().key();
+            set(merging(value(editing.base()), editing.draft().text(), theirs, Optional.empty()));
             keep(key);
         }
+    }
+
+    /** Only text can be merged line by line. */
+    static boolean canMerge(KeyNode base, Bytes mine, KeyNode theirs) {
+        return mine.isText()
+                && base.value().stream().allMatch(Bytes::isText)
+                && theirs.value().stream().allMatch(Bytes::isText);
     }
 
     private Page.Merging merging(String base, String mine, KeyNode theirs, Optional<MergeProgress> left) {
@@ -89,7 +99,7 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** What is put together is kept with the draft as it goes on, until it is used or given up. */
-    private void keep(String key) {
+    private void keep(Key key) {
         if (pages.get(key) instanceof Page.Merging merging && !merging.theirs().isDirectory()) {
             merging.merge().stateProperty().subscribe(state -> {
                 if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
@@ -101,28 +111,30 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** A merge that was kept with the draft, also while the application did not run, goes on. */
-    private void resume(String key, EditState state) {
+    private void resume(Key key, EditState state) {
         if (pages.containsKey(key)) {
             return;
         }
         model.merge(key)
-                .ifPresent(kept -> state.shown().ifPresent(base -> {
-                    pages.put(
-                            key,
-                            merging(
-                                    value(base),
-                                    state.typed().orElse(""),
-                                    kept.theirs(),
-                                    Optional.of(kept.progress())));
-                    keep(key);
-                }));
+                .ifPresent(kept -> state.shown()
+                        .filter(base -> canMerge(base, state.typed().orElse(Bytes.EMPTY), kept.theirs()))
+                        .ifPresent(base -> {
+                            pages.put(
+                                    key,
+                                    merging(
+                                            value(base),
+                                            state.typed().orElse(Bytes.EMPTY).text(),
+                                            kept.theirs(),
+                                            Optional.of(kept.progress())));
+                            keep(key);
+                        }));
     }
 
     /** Goes on with what came of the merge that is shown. */
     void useMerged(String text) {
         if (page.get() instanceof Page.Merging merging) {
             showValue();
-            model.useMerged(text, merging.theirs());
+            model.useMerged(Bytes.of(text), merging.theirs());
         }
     }
 
@@ -133,10 +145,10 @@ final class EditorPages implements AutoCloseable {
     }
 
     private static String value(KeyNode node) {
-        return node.value().orElse("");
+        return node.value().orElse(Bytes.EMPTY).text();
     }
 
-    private Optional<String> key() {
+    private Optional<Key> key() {
         return model.stateProperty().get().path();
     }
 
@@ -145,7 +157,7 @@ final class EditorPages implements AutoCloseable {
         page.set(next);
     }
 
-    private void put(String key, Page next) {
+    private void put(Key key, Page next) {
         Page before = pages.put(key, next);
         if (before != null && !before.equals(next)) {
             end(before);
@@ -180,8 +192,8 @@ final class EditorPages implements AutoCloseable {
     }
 
     /** A page of a draft that was saved or given up means nothing any more. */
-    private void forget(Set<String> drafts) {
-        Optional<String> shown = key();
+    private void forget(Set<Key> drafts) {
+        Optional<Key> shown = key();
         pages.entrySet().removeIf(entry -> {
             boolean isOver = !drafts.contains(entry.getKey()) && !shown.equals(Optional.of(entry.getKey()));
             if (isOver) {

@@ -15,6 +15,8 @@ import io.e3fx.app.value.Finder;
 import io.e3fx.app.value.ValueContext;
 import io.e3fx.app.value.ValuePane;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,7 +79,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         Nodes.fill(top, header, banner.pane());
         setTop(top);
         setBottom(footer);
-        subscriptions.add(value.textProperty().subscribe(this::typed));
+        subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
         subscriptions.add(model.stateProperty().subscribe(_ -> show()));
         subscriptions.add(pages.pageProperty().subscribe(_ -> show()));
@@ -149,7 +151,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.focus();
     }
 
-    private void typed(String text) {
+    private void typed(Bytes text) {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && !editing.draft().equals(text)) {
             model.type(text);
@@ -174,7 +176,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private void show(EditState state, KeyNode base, Page page) {
-        String text = state.typed().orElse(base.value().orElse(""));
+        Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
         value.show(base.key(), text);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
@@ -187,15 +189,15 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 });
     }
 
-    private Node compared(KeyNode base, String text) {
+    private Node compared(KeyNode base, Bytes text) {
         comparison.show(
                 texts.get("compare.draft", Texts.number(base.modifiedIndex())),
-                ByteKind.readable(base.value().orElse("")),
+                ByteKind.readable(base.value().orElse(Bytes.EMPTY)),
                 ByteKind.readable(text));
         return comparison;
     }
 
-    private Node comparedWithTheirs(EditState state, KeyNode base, String text) {
+    private Node comparedWithTheirs(EditState state, KeyNode base, Bytes text) {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
@@ -204,7 +206,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                                     : "compare.theirs",
                             Texts.number(theirs.modifiedIndex())),
                     ByteKind.readable(text),
-                    ByteKind.readable(theirs.value().orElse("")));
+                    ByteKind.readable(theirs.value().orElse(Bytes.EMPTY)));
             return comparison;
         }
         return compared(base, text);
@@ -215,7 +217,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return merge;
     }
 
-    private Node[] waysBack(String key) {
+    private Node[] waysBack(Key key) {
         if (!actions.keepsHistory()) {
             return new Node[0];
         }

@@ -8,7 +8,9 @@ import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import java.time.Duration;
@@ -36,18 +38,18 @@ public final class EditorViewModel {
     private final KeyAccess access;
     private final Background background;
     private final InstantSource clock;
-    private final Function<String, Optional<KeyNode>> knownDirectory;
+    private final Function<Key, Optional<KeyNode>> knownDirectory;
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
-    private final Map<String, EditState> aside = new HashMap<>();
+    private final Map<Key, EditState> aside = new HashMap<>();
 
     /** Of keys with a draft alone. */
-    private final Map<String, UnfinishedMerge> merges = new HashMap<>();
+    private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
 
-    private final ReadOnlyObjectWrapper<Map<String, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyObjectWrapper<Set<String>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
-    private Set<String> open = Set.of();
+    private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<Set<Key>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
+    private Set<Key> open = Set.of();
     private boolean isHeld;
-    private Predicate<String> elsewhere = _ -> false;
+    private Predicate<Key> elsewhere = _ -> false;
 
     /** An editor in which nothing is chosen, and that asks for directories too. */
     EditorViewModel(KeyAccess access, Background background, InstantSource clock) {
@@ -63,7 +65,7 @@ public final class EditorViewModel {
             KeyAccess access,
             Background background,
             InstantSource clock,
-            Function<String, Optional<KeyNode>> knownDirectory) {
+            Function<Key, Optional<KeyNode>> knownDirectory) {
         this.access = access;
         this.background = background;
         this.clock = clock;
@@ -72,24 +74,24 @@ public final class EditorViewModel {
     }
 
     /** What is typed and not saved, of all keys. */
-    ReadOnlyObjectProperty<Map<String, Draft>> draftsProperty() {
+    ReadOnlyObjectProperty<Map<Key, Draft>> draftsProperty() {
         return drafts.getReadOnlyProperty();
     }
 
     /** The keys with something typed and not saved. */
-    public ReadOnlyObjectProperty<Set<String>> draftKeysProperty() {
+    public ReadOnlyObjectProperty<Set<Key>> draftKeysProperty() {
         return draftKeys.getReadOnlyProperty();
     }
 
     /** Keys of which a draft is elsewhere are not edited here. */
-    void yieldTo(Predicate<String> isElsewhere) {
+    void yieldTo(Predicate<Key> isElsewhere) {
         elsewhere = isElsewhere;
     }
 
     /** Takes drafts of before; what is typed already is newer. */
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
-            String key = draft.key();
+            Key key = draft.key();
             EditState restored = new EditState.Editing(
                     draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
             if (isShown(key)) {
@@ -106,16 +108,16 @@ public final class EditorViewModel {
         noteDrafts();
     }
 
-    private Optional<String> typedAside(String key) {
+    private Optional<Bytes> typedAside(Key key) {
         return Optional.ofNullable(aside.get(key)).flatMap(EditState::typed);
     }
 
-    private boolean isShown(String key) {
+    private boolean isShown(Key key) {
         return state.get().path().filter(key::equals).isPresent();
     }
 
     private void noteDrafts() {
-        Map<String, Draft> now = new HashMap<>();
+        Map<Key, Draft> now = new HashMap<>();
         aside.values().forEach(laidAside -> note(now, laidAside));
         if (isDraft(state.get())) {
             note(now, state.get());
@@ -127,7 +129,7 @@ public final class EditorViewModel {
         }
     }
 
-    private void note(Map<String, Draft> noted, EditState state) {
+    private void note(Map<Key, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
                         state.shown().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
@@ -135,12 +137,12 @@ public final class EditorViewModel {
     }
 
     /** The merge of this key that was begun and is not used, if there is one. */
-    Optional<UnfinishedMerge> merge(String key) {
+    Optional<UnfinishedMerge> merge(Key key) {
         return Optional.ofNullable(merges.get(key));
     }
 
     /** Keeps how far the merge of a key has come with its draft, or nothing of it any more. */
-    void keepMerge(String key, Optional<UnfinishedMerge> merge) {
+    void keepMerge(Key key, Optional<UnfinishedMerge> merge) {
         if (!merge.equals(merge(key))) {
             merges.remove(key);
             merge.ifPresent(kept -> merges.put(key, kept));
@@ -154,12 +156,12 @@ public final class EditorViewModel {
     }
 
     /** The keys with something typed and not saved. */
-    public Set<String> draftKeys() {
+    public Set<Key> draftKeys() {
         return draftKeys.get();
     }
 
     /** Shows another key; a draft of the one before is kept, and comes back with it. */
-    public void choose(Optional<String> key) {
+    public void choose(Optional<Key> key) {
         if (key.equals(state.get().path())) {
             return;
         }
@@ -171,14 +173,14 @@ public final class EditorViewModel {
     }
 
     /** Tells which keys are open: what was read of them is shown at once when they are chosen again. */
-    public void keepOpen(Collection<String> paths) {
+    public void keepOpen(Collection<Key> paths) {
         open = Set.copyOf(paths);
         aside.entrySet()
                 .removeIf(entry -> asideOf(entry.getKey(), entry.getValue()).isEmpty());
     }
 
     /** What is kept of a state while another key is shown: a draft always, a value while its key is open. */
-    private Optional<EditState> asideOf(String key, EditState left) {
+    private Optional<EditState> asideOf(Key key, EditState left) {
         if (isDraft(left)) {
             return Optional.of(left);
         }
@@ -206,7 +208,7 @@ public final class EditorViewModel {
     }
 
     /** Tells what the draft is now. Where typing was about to begin it does not, if it has begun elsewhere meanwhile. */
-    public void type(String draft) {
+    public void type(Bytes draft) {
         boolean isBegun = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
                 isElsewhere() && !isBegun ? new Input.Hold(EditState.Remark.DRAFT_ELSEWHERE) : new Input.Typed(draft));
@@ -232,7 +234,7 @@ public final class EditorViewModel {
     }
 
     /** Goes on with what mine and theirs gave together; the next save replaces theirs. */
-    public void useMerged(String draft, KeyNode theirs) {
+    public void useMerged(Bytes draft, KeyNode theirs) {
         handleShown(new Input.Merged(draft, theirs));
     }
 
@@ -266,8 +268,8 @@ public final class EditorViewModel {
             return;
         }
         KeyNode base = saving.base();
-        String key = base.key();
-        String draft = saving.draft();
+        Key key = base.key();
+        Bytes draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
             background.run(() -> access.restore(key, draft, base.lease()), result -> saved(key, result));
         } else {
@@ -288,15 +290,15 @@ public final class EditorViewModel {
     }
 
     private void accept(Event event) {
-        String changed = event.node().key();
+        Key changed = event.node().key();
         if (!event.action().isRemoval()) {
             handle(changed, new Input.ServerChanged(event.node()));
             return;
         }
-        Set<String> watched = new HashSet<>(aside.keySet());
+        Set<Key> watched = new HashSet<>(aside.keySet());
         state.get().path().ifPresent(watched::add);
-        for (String key : watched) {
-            if (key.equals(changed) || key.startsWith(changed + "/")) {
+        for (Key key : watched) {
+            if (event.node().isDirectory() ? key.isAtOrBelow(changed) : key.equals(changed)) {
                 Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
                 handle(key, new Input.ServerRemoved(key, event.node().modifiedIndex(), how));
             }
@@ -304,7 +306,7 @@ public final class EditorViewModel {
     }
 
     /** Of a directory nothing is shown that the tree does not know: it is not asked for again, with all that is in it. */
-    private void read(String key) {
+    private void read(Key key) {
         Optional<KeyNode> known = knownDirectory.apply(key);
         if (known.isPresent()) {
             handle(key, new Input.Read(known.get()));
@@ -321,7 +323,7 @@ public final class EditorViewModel {
                         }));
     }
 
-    private void saved(String key, WriteResult result) {
+    private void saved(Key key, WriteResult result) {
         switch (result) {
             case WriteResult.Done done ->
                 handle(key, new Input.Saved(done.event().node()));
@@ -346,7 +348,7 @@ public final class EditorViewModel {
     }
 
     /** Lets it happen to the key, shown or laid aside; to any other key it means nothing. */
-    private void handle(String key, Input input) {
+    private void handle(Key key, Input input) {
         if (isShown(key)) {
             handleShown(input);
         } else if (aside.containsKey(key)) {

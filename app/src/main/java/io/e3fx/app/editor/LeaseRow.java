@@ -5,6 +5,7 @@ import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
 import java.time.Duration;
@@ -75,7 +76,7 @@ final class LeaseRow extends PropertyLine {
     /** Asks again when it is time to. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
-            String asked = key.get().key();
+            Key asked = key.get().key();
             earliest = clock.instant().plus(SHORTEST_INTERVAL);
             next = Instant.MAX;
             reading.run(() -> leases.ofKey(asked), answer -> {

@@ -1,5 +1,6 @@
 package io.e3fx.app.editor;
 
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -12,7 +13,7 @@ public interface OwnChanges {
      *
      * @param key the key, which may have been removed with a directory above it
      */
-    Optional<String> way(String key, long modifiedIndex);
+    Optional<String> way(Key key, long modifiedIndex);
 
     /** Changes whenever more is known. */
     ObservableValue<?> known();

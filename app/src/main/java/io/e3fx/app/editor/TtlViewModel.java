@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public final class TtlViewModel {
     private final Background background;
     private final InstantSource clock;
     private final Runnable readAgain;
-    private final BiConsumer<String, Runnable> confirmDetach;
+    private final BiConsumer<Key, Runnable> confirmDetach;
     private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Fine());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
@@ -59,7 +60,7 @@ public final class TtlViewModel {
             Background background,
             InstantSource clock,
             Runnable readAgain,
-            BiConsumer<String, Runnable> confirmDetach) {
+            BiConsumer<Key, Runnable> confirmDetach) {
         this.confirmDetach = confirmDetach;
         this.access = access;
         this.background = background;

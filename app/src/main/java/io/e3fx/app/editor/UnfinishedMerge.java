@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.compare.MergeProgress;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 
 /**
@@ -12,6 +13,6 @@ import io.e3fx.launcher.client.KeyNode;
 record UnfinishedMerge(KeyNode theirs, MergeProgress progress) {
 
     int characters() {
-        return theirs.value().map(String::length).orElse(0) + progress.text().length();
+        return theirs.value().map(Bytes::size).orElse(0) + progress.text().length();
     }
 }

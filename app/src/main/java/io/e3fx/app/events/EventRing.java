@@ -1,10 +1,10 @@
 package io.e3fx.app.events;
 
-import io.e3fx.app.keys.KeyPaths;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Watch;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +21,9 @@ final class EventRing {
     /** Characters of all values together: what a desktop does not feel. */
     static final long MOST_CHARACTERS = 8L << 20;
 
-    private record Id(long modifiedIndex, String key) {
+    private record Id(long modifiedIndex, Bytes key) {
         static Id of(Event event) {
-            return new Id(
-                    event.node().modifiedIndex(), KeyNames.text(event.node().key()));
+            return new Id(event.node().modifiedIndex(), event.node().key().bytes());
         }
     }
 
@@ -87,12 +86,14 @@ final class EventRing {
      * is told.
      */
     static boolean isOf(Watch place, Event event) {
-        String key = event.node().key();
+        Key key = event.node().key();
         boolean isInPlace = place.scope() == Watch.Scope.KEY
-                ? KeyNames.text(key).equals(KeyNames.text(place.key()))
-                : KeyPaths.isAtOrBelow(key, place.key());
+                ? key.bytes().equals(place.key().bytes())
+                : key.isAtOrBelow(place.key());
         return isInPlace
-                || (event.node().isDirectory() && event.action().isRemoval() && KeyPaths.isAtOrBelow(place.key(), key));
+                || (event.node().isDirectory()
+                        && event.action().isRemoval()
+                        && place.key().isAtOrBelow(key));
     }
 
     private static long characters(SeenEvent seen) {
@@ -101,6 +102,6 @@ final class EventRing {
     }
 
     private static long characters(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).map(String::length).orElse(0);
+        return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
     }
 }

@@ -3,7 +3,6 @@ package io.e3fx.app.events;
 import io.e3fx.app.changes.ChangesViewModel;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.fx.Subscriptions;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
@@ -17,8 +16,8 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,7 +100,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     }
 
     private String sentence(SeenEvent newest, int count) {
-        String key = KeyNames.text(newest.event().node().key());
+        Key key = newest.event().node().key();
         String value = TreeEntry.of(newest.event().node()).glance();
         String one = newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
@@ -120,7 +119,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     }
 
     @Override
-    public void open(String path) {
+    public void open(Key path) {
         cluster.keys().reveal(path);
     }
 
@@ -129,21 +128,21 @@ public final class EventsTool implements EventsView.Actions, Tool {
         follow(cluster.keys().selectedProperty().get().orElse(cluster.keys().top()));
     }
 
-    private void follow(String path) {
+    private void follow(Key path) {
         model.follow(cluster.isDirectory(path) ? Watch.subtree(path) : Watch.key(path));
     }
 
     @Override
-    public boolean isWatched(String path) {
+    public boolean isWatched(Key path) {
         return marked.pathsProperty().get().contains(path);
     }
 
     @Override
-    public void mark(String path) {
-        if (cluster.session().access().api() == ApiVersion.V2 && KeyPaths.isInHidden(path)) {
+    public void mark(Key path) {
+        if (cluster.session().access().api() == ApiVersion.V2 && path.isInHidden()) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
-            page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", KeyNames.text(path)));
+            page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));
         } else {
             page.host().warn(page.text("watched.most", MarkedKeys.MOST));
         }

@@ -12,10 +12,11 @@ import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Watch;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -45,16 +46,16 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     /** What the pane asks of the page around it. */
     public interface Actions {
         /** Shows this key. */
-        void open(String path);
+        void open(Key path);
 
         /** Lists the events of the key or directory that is chosen on the page. */
         void followChosen();
 
         /** Whether a person is told when somebody else changes what is at this path, or below. */
-        boolean isWatched(String path);
+        boolean isWatched(Key path);
 
         /** Tells so from now on, or no more. */
-        void mark(String path);
+        void mark(Key path);
 
         /** Whether this event was made through this window. */
         boolean isOwn(Event event);
@@ -77,7 +78,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private final ToggleButton watch = new ToggleButton();
     private final Button further = new Button();
     private final HBox footer = new HBox(past, further);
-    private String followed = "";
+    private Key followed = Key.ROOT;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -192,8 +193,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
         table.getColumns()
-                .add(column(
-                        "key", 250, seen -> KeyNames.text(seen.event().node().key())));
+                .add(column("key", 250, seen -> seen.event().node().key().toString()));
         table.getColumns().add(column("own", 110, seen -> actions.isOwn(seen.event()) ? texts.get("events.own") : ""));
         table.getColumns()
                 .add(column(
@@ -242,7 +242,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private void show(EventsViewModel.State state) {
         followed = state.place().key();
         watch.setSelected(actions.isWatched(followed));
-        String path = KeyNames.text(followed);
+        String path = followed.toString();
         place.setText(texts.get(
                 state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
         past.setText(state.isCut() ? texts.get("events.cut", EventRing.MOST) : text(state.past()));
@@ -269,8 +269,8 @@ public final class EventsView extends BorderPane implements AutoCloseable {
 
     private void showChosen() {
         Optional<Event> event = chosen().map(SeenEvent::event);
-        Optional<String> before = event.flatMap(Event::prevNode).flatMap(KeyNode::value);
-        Optional<String> after = event.map(Event::node).flatMap(KeyNode::value);
+        Optional<Bytes> before = event.flatMap(Event::prevNode).flatMap(KeyNode::value);
+        Optional<Bytes> after = event.map(Event::node).flatMap(KeyNode::value);
         boolean hasValue = before.isPresent() || after.isPresent();
         Nodes.show(comparison, hasValue);
         Nodes.show(hint, !hasValue);

@@ -6,6 +6,7 @@ import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
@@ -69,7 +70,7 @@ public final class EventsViewModel {
      * @param top the directory that the feed tells of
      * @param history absent where the API tells none
      */
-    public EventsViewModel(String top, Optional<PastKeys> history, Background background, InstantSource clock) {
+    public EventsViewModel(Key top, Optional<PastKeys> history, Background background, InstantSource clock) {
         this.history = history;
         this.clock = clock;
         reading = new Latest(background);

@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +90,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     }
 
     /** Where the event is: the mark that it is told for. */
-    Optional<String> mark(Event event) {
+    Optional<Key> mark(Event event) {
         return marked.pathsProperty().get().stream()
                 .filter(path -> EventRing.isOf(Watch.subtree(path), event))
                 .findFirst();
@@ -123,6 +124,6 @@ final class WatchedKeysViewModel implements AutoCloseable {
     }
 
     private static EventRing newRing() {
-        return new EventRing(Watch.subtree("/"));
+        return new EventRing(Watch.subtree(Key.ROOT));
     }
 }

@@ -8,7 +8,6 @@ import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,7 +42,7 @@ final class ClusterSide implements ComparisonSide {
                 .findFirst()
                 .orElse(here));
         directory.setId("compare-directory");
-        directory.setText(KeyNames.text(here.chosenDirectory()));
+        directory.setText(here.chosenDirectory().toString());
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,10 +37,10 @@ final class CsvFile {
     static String write(List<FileEntry> entries) {
         StringBuilder out = new StringBuilder(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {
-            boolean isPacked = ByteText.isBinary(entry.value())
-                    || NO_CELL.matcher(entry.value()).find();
-            String value = isPacked ? Base64.getEncoder().encodeToString(ByteText.bytes(entry.value())) : entry.value();
-            out.append(cell(entry.name()))
+            boolean isPacked = !entry.value().isText()
+                    || NO_CELL.matcher(entry.value().text()).find();
+            String value = isPacked ? entry.value().base64() : entry.value().text();
+            out.append(cell(entry.name().text()))
                     .append(',')
                     .append(cell(value))
                     .append(',')
@@ -114,8 +113,8 @@ final class CsvFile {
             String cell = row.cell(names.indexOf("value"));
             String encoding = row.cell(names.indexOf("encoding")).strip();
             entries.add(new FileEntry(
-                    name,
-                    encoding.equalsIgnoreCase(BASE64) ? JsonFile.bytes(cell, name) : text(cell),
+                    Bytes.of(name),
+                    encoding.equalsIgnoreCase(BASE64) ? JsonFile.bytes(cell, name) : Bytes.of(text(cell)),
                     time(row, row.cell(names.indexOf("ttl")).strip())));
         }
         return entries.contents();

@@ -1,6 +1,5 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.operations.TransferPlan;
@@ -10,6 +9,8 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,7 +36,7 @@ public final class DifferenceSurvey {
         record TooLarge(int nodesSoFar) implements Result {}
 
         /** There is nothing of that name. */
-        record Missing(String key) implements Result {}
+        record Missing(Key key) implements Result {}
 
         /** A cluster could not be read. */
         record Failed(Problem problem) implements Result {}
@@ -78,10 +79,10 @@ public final class DifferenceSurvey {
         } catch (UnfitFileException unfit) {
             return new Result.Unfit(unfit.fault().toString(), List.of(unfit.facts()));
         }
-        String prefix = naming.prefix(directory);
-        String top = naming.top(prefix);
-        boolean isWhole = contents.naming() == FileContents.Naming.WHOLE && top.equals(KeyPaths.ROOT);
-        KeyNaming.Wanted wanted = naming.wanted(contents, isWhole ? "" : prefix, top, now);
+        Bytes prefix = naming.prefix(directory);
+        Key top = naming.top(prefix);
+        boolean isWhole = contents.naming() == FileContents.Naming.WHOLE && top.isRoot();
+        KeyNaming.Wanted wanted = naming.wanted(contents, isWhole ? Bytes.EMPTY : prefix, top, now);
         return planned(
                 Transfer.Kind.TAKE_OVER,
                 new Transfer.Route(top, top),
@@ -121,15 +122,14 @@ public final class DifferenceSurvey {
                         ? new Result.Found(new Differences(plan, List.of(), losses))
                         : withOnlyHere(plan, route.target(), losses, isCancelled);
             case TransferSurvey.Result.TooLarge(int nodes) -> new Result.TooLarge(nodes);
-            case TransferSurvey.Result.Missing(String key) -> new Result.Missing(key);
+            case TransferSurvey.Result.Missing(Key key) -> new Result.Missing(key);
             case TransferSurvey.Result.Failed(Problem problem) -> new Result.Failed(problem);
             case TransferSurvey.Result.Cancelled _ -> new Result.Cancelled();
         };
     }
 
-    private Result withOnlyHere(TransferPlan plan, String directory, Losses losses, BooleanSupplier isCancelled) {
-        Set<String> targets =
-                plan.items().stream().map(TransferPlan.Item::target).collect(Collectors.toSet());
+    private Result withOnlyHere(TransferPlan plan, Key directory, Losses losses, BooleanSupplier isCancelled) {
+        Set<Key> targets = plan.items().stream().map(TransferPlan.Item::target).collect(Collectors.toSet());
         return switch (new SubtreeReader(keys, limits.planned()).read(directory, isCancelled, _ -> {})) {
             case SubtreeReader.Result.Read(Subtree here) -> {
                 List<KeyNode> alone = here.nodes().stream()
@@ -142,7 +142,7 @@ public final class DifferenceSurvey {
         };
     }
 
-    private static Result unread(SubtreeReader.Result result, String directory) {
+    private static Result unread(SubtreeReader.Result result, Key directory) {
         return switch (result) {
             case SubtreeReader.Result.Read _ -> throw new IllegalArgumentException("it was read");
             case SubtreeReader.Result.TooLarge(int nodes) -> new Result.TooLarge(nodes);

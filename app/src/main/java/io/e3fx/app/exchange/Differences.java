@@ -2,6 +2,7 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.operations.TransferPlan;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,7 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, Losses loss
     }
 
     /** The work that makes an end to the differences of these keys. */
-    public DifferenceRun taking(Set<String> keys) {
+    public DifferenceRun taking(Set<Key> keys) {
         return new DifferenceRun(
                 plan.only(keys),
                 onlyHere.stream().filter(node -> keys.contains(node.key())).toList());

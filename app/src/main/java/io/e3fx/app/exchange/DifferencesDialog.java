@@ -12,7 +12,7 @@ import io.e3fx.app.operations.LeaseWarnings;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -63,7 +63,7 @@ final class DifferencesDialog extends RequestDialog {
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         DifferencesView view = new DifferencesView(model, texts, comparison);
         directory.setId("differences-directory");
-        directory.setText(KeyNames.text(page.cluster().chosenDirectory()));
+        directory.setText(page.cluster().chosenDirectory().toString());
         both.setId("differences-both");
         both.setText(texts.get("differences.both"));
         both.setSelected(scope == Scope.BOTH);
@@ -126,7 +126,7 @@ final class DifferencesDialog extends RequestDialog {
         return switch (why) {
             case Result.Unfit(String fault, var facts) -> texts.get("file.fault." + fault, facts.toArray());
             case Result.TooLarge(int nodes) -> texts.get("transfer.tooLarge", nodes);
-            case Result.Missing(String key) -> texts.get("problem.100", KeyNames.text(key));
+            case Result.Missing(Key key) -> texts.get("problem.100", key.toString());
             case Result.Failed(var problem) -> context.sentences().apply(problem);
             case Result.Cancelled _, Result.Found _ -> "";
         };

@@ -13,8 +13,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -82,8 +82,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 "kind", 110, row -> texts.get("differences." + row.difference().kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
-        table.getColumns()
-                .add(column("key", 300, row -> KeyNames.text(row.difference().key())));
+        table.getColumns().add(column("key", 300, row -> row.difference().key().toString()));
         table.getColumns().add(column("here", 145, row -> here(row.difference())));
         table.getColumns()
                 .add(column("wanted", 145, row -> glance(row.difference().wanted())));
@@ -114,7 +113,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     private String glance(Optional<KeyNode> node) {
         return node.map(there -> {
-                    String value = ByteKind.of(there.value().orElse("")) == ByteKind.TEXT
+                    String value = ByteKind.of(there.value().orElse(Bytes.EMPTY)) == ByteKind.TEXT
                             ? TreeEntry.of(there).glance()
                             : texts.get("differences.bytes");
                     return there.ttl()
@@ -177,9 +176,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Optional<KeyDifference> difference = chosen().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
-                texts.get("differences.compare", KeyNames.text(row.key())),
-                readable(row.here()),
-                readable(row.wanted())));
+                texts.get("differences.compare", row.key().toString()), readable(row.here()), readable(row.wanted())));
     }
 
     private static String readable(Optional<KeyNode> node) {

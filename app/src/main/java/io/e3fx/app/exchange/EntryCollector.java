@@ -1,6 +1,7 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,12 +11,12 @@ import java.util.Set;
 final class EntryCollector {
 
     private final List<FileEntry> entries = new ArrayList<>();
-    private final Set<String> names = new HashSet<>();
+    private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
 
     void add(FileEntry entry) throws UnfitFileException {
         if (!names.add(entry.name())) {
-            throw new UnfitFileException(Fault.TWICE, entry.name());
+            throw new UnfitFileException(Fault.TWICE, entry.name().toString());
         }
         if (entries.size() == FileLimits.MOST_KEYS) {
             throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);

@@ -27,7 +27,7 @@ final class EnvFile {
 
     static String write(List<FileEntry> entries) {
         return entries.stream()
-                .map(entry -> entry.name() + "=" + quoted(entry.value()) + "\n")
+                .map(entry -> entry.name().text() + "=" + quoted(entry.value().text()) + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -12,6 +12,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 
 /** Keys of a cluster into files, from files, and compared with those of other clusters. Confined to the FX thread. */
@@ -51,7 +52,7 @@ public final class ExchangeTool implements Tool {
     }
 
     private void export() {
-        List<String> chosen = operations.chosen();
+        List<Key> chosen = operations.chosen();
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(

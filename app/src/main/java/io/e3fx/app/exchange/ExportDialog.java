@@ -12,7 +12,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ExportDialog extends RequestDialog {
     private Optional<Path> replaced = Optional.empty();
 
     /** Reads these keys and directories, of which none is in another. */
-    ExportDialog(PageHost host, ExportViewModel model, List<String> paths, PageContext context) {
+    ExportDialog(PageHost host, ExportViewModel model, List<Key> paths, PageContext context) {
         super(
                 host.window(),
                 Icon.SAVE,
@@ -70,7 +70,7 @@ final class ExportDialog extends RequestDialog {
                 .addAll(
                         Nodes.label(
                                 paths.size() == 1
-                                        ? KeyNames.text(paths.getFirst())
+                                        ? paths.getFirst().toString()
                                         : texts.get("export.several", paths.size()),
                                 "dialog-path"),
                         field(texts.get("export.format"), format),
@@ -145,9 +145,8 @@ final class ExportDialog extends RequestDialog {
         place.typed().setText(folder.resolve(name + end).toString());
     }
 
-    private static String name(List<String> paths) {
-        String path = KeyNames.seen(paths.getFirst());
-        String name = path.substring(path.lastIndexOf('/') + 1);
+    private static String name(List<Key> paths) {
+        String name = paths.getFirst().name().text();
         return paths.size() > 1 || name.isEmpty() ? "keys" : OutgoingFiles.fileName(name);
     }
 
@@ -162,7 +161,7 @@ final class ExportDialog extends RequestDialog {
                 losses.show(ready.losses());
                 beginning.setText(ready.beginning());
             }
-            case State.Unread(String key, var why) -> {
+            case State.Unread(Key key, var why) -> {
                 summary.setText("");
                 refuse(sentence(key, why));
                 action().setDisable(true);
@@ -177,10 +176,10 @@ final class ExportDialog extends RequestDialog {
         }
     }
 
-    private String sentence(String key, SubtreeReader.Result why) {
+    private String sentence(Key key, SubtreeReader.Result why) {
         return switch (why) {
             case SubtreeReader.Result.TooLarge _ -> texts.get("export.tooLarge");
-            case SubtreeReader.Result.Missing _ -> texts.get("problem.100", KeyNames.text(key));
+            case SubtreeReader.Result.Missing _ -> texts.get("problem.100", key.toString());
             case SubtreeReader.Result.Failed(var problem) -> context.sentences().apply(problem);
             case SubtreeReader.Result.Cancelled _, SubtreeReader.Result.Read _ -> "";
         };

@@ -3,11 +3,11 @@ package io.e3fx.app.exchange;
 import io.e3fx.app.exchange.FileContents.Naming;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class ExportViewModel implements AutoCloseable {
         record Working() implements State {}
 
         /** They could not be read. */
-        record Unread(String key, SubtreeReader.Result why) implements State {}
+        record Unread(Key key, SubtreeReader.Result why) implements State {}
 
         /**
          * They can be written.
@@ -58,7 +58,7 @@ public final class ExportViewModel implements AutoCloseable {
      *
      * @param directory in which the names are
      */
-    private record Source(List<Subtree> subtrees, String directory) {}
+    private record Source(List<Subtree> subtrees, Key directory) {}
 
     /** Reads nothing yet. */
     public ExportViewModel(KeyAccess keys, ClusterAccess access, Background background) {
@@ -80,7 +80,7 @@ public final class ExportViewModel implements AutoCloseable {
     }
 
     /** Reads these keys, and directories with all that is listed below them; none lies in another. */
-    public void read(List<String> paths) {
+    public void read(List<Key> paths) {
         work.run(() -> readAll(paths), read -> {
             if (read instanceof Read.All(Source all)) {
                 source = Optional.of(all);
@@ -97,11 +97,11 @@ public final class ExportViewModel implements AutoCloseable {
         record None(State.Unread why) implements Read {}
     }
 
-    private Read readAll(List<String> paths) {
+    private Read readAll(List<Key> paths) {
         List<Subtree> subtrees = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;
-        for (String path : paths) {
+        for (Key path : paths) {
             SubtreeReader.Bounds left = new SubtreeReader.Bounds(
                     Math.max(1, FileLimits.EXPORTED.maxNodes() - nodes),
                     Math.max(1, FileLimits.EXPORTED.maxValueBytes() - bytes));
@@ -120,11 +120,11 @@ public final class ExportViewModel implements AutoCloseable {
     }
 
     /** The directory that all are in. */
-    private static String common(List<String> paths) {
-        String directory = KeyPaths.parent(paths.getFirst());
-        for (String path : paths) {
-            while (!KeyPaths.isAtOrBelow(path, directory)) {
-                directory = KeyPaths.parent(directory);
+    private static Key common(List<Key> paths) {
+        Key directory = paths.getFirst().parent();
+        for (Key path : paths) {
+            while (!path.isAtOrBelow(directory)) {
+                directory = directory.parent();
             }
         }
         return directory;
@@ -154,7 +154,7 @@ public final class ExportViewModel implements AutoCloseable {
                         "\n",
                         contents.entries().stream()
                                 .limit(BEGINNING / 20)
-                                .map(FileEntry::name)
+                                .map(entry -> entry.name().text())
                                 .toList())
                 : wanted.text(contents.entries(), naming.separator());
         return new Fitted(contents, beginning(text));

@@ -2,7 +2,7 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.operations.OutgoingFiles;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,20 +43,20 @@ final class FormatFitting {
         for (boolean isFitting : new boolean[] {true, false}) {
             for (FileEntry entry : kept) {
                 String name = name(entry);
-                boolean fits = name.equals(entry.name()) && !directories.contains(compared(name));
-                if (fits == isFitting) {
+                boolean fits = name.equals(entry.name().text()) && !directories.contains(compared(name));
+                if (fits == isFitting && entry.name().isText()) {
                     names.put(entry, free(name));
                 }
             }
         }
         List<FileEntry> entries = new ArrayList<>();
         for (FileEntry entry : kept) {
-            String name = names.getOrDefault(entry, entry.name());
+            Bytes name = entry.name().isText() ? Bytes.of(names.getOrDefault(entry, "")) : entry.name();
             if (!name.equals(entry.name())) {
                 losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
             }
             if (entry.ttl().isPresent() && !format.hasTimes()) {
-                losses.add(Loss.TIME, entry.name());
+                losses.add(Loss.TIME, entry.name().toString());
             }
             entries.add(entry.called(name));
         }
@@ -64,27 +64,28 @@ final class FormatFitting {
     }
 
     private boolean isPossible(FileEntry entry) {
-        boolean isText = !ByteText.isBinary(entry.value())
-                && !(format == FileFormat.ENV && entry.value().indexOf('\0') >= 0);
-        boolean isNameText = !ByteText.isBinary(entry.name()) && entry.name().indexOf('\0') < 0;
+        boolean isText = entry.value().isText()
+                && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0);
+        boolean isNameText = entry.name().isText() && entry.name().indexOf('\0', 0) < 0;
         boolean isDeep = format.isTree()
-                && entry.name().chars().filter(c -> c == separator).count() >= Formats.DEEPEST - 1;
+                && entry.name().text().chars().filter(c -> c == separator).count() >= Formats.DEEPEST - 1;
         boolean isPossible = (isText || format.hasBytes()) && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
         if (!isPossible) {
-            losses.add(Loss.BYTES, entry.name());
+            losses.add(Loss.BYTES, entry.name().toString());
         }
         return isPossible;
     }
 
     private String name(FileEntry entry) {
         return switch (format) {
-            case ENV -> EnvFile.variable(entry.name());
+            case ENV -> EnvFile.variable(entry.name().text());
             case FOLDER ->
                 Pattern.compile(Pattern.quote(String.valueOf(separator)))
-                        .splitAsStream(entry.name())
+                        .splitAsStream(entry.name().text())
                         .map(OutgoingFiles::fileName)
                         .collect(Collectors.joining(String.valueOf(separator)));
-            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> entry.name();
+            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL ->
+                entry.name().text();
         };
     }
 

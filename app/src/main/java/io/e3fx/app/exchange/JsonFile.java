@@ -4,9 +4,8 @@ import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.formats.Reformatted;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.io.StringWriter;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,7 +36,8 @@ final class JsonFile {
     static String flat(List<FileEntry> entries) {
         return written(out -> {
             out.writeStartObject();
-            entries.forEach(entry -> out.writeStringProperty(entry.name(), entry.value()));
+            entries.forEach(entry ->
+                    out.writeStringProperty(entry.name().text(), entry.value().text()));
             out.writeEndObject();
         });
     }
@@ -48,18 +48,14 @@ final class JsonFile {
             out.writeArrayPropertyStart("kvs");
             for (FileEntry entry : entries) {
                 out.writeStartObject();
-                out.writeStringProperty("key", base64(entry.name()));
-                out.writeStringProperty("value", base64(entry.value()));
+                out.writeStringProperty("key", entry.name().base64());
+                out.writeStringProperty("value", entry.value().base64());
                 out.writeEndObject();
             }
             out.writeEndArray();
             out.writeNumberProperty("count", entries.size());
             out.writeEndObject();
         });
-    }
-
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(ByteText.bytes(text));
     }
 
     private static String written(Consumer<JsonGenerator> content) {
@@ -73,7 +69,7 @@ final class JsonFile {
 
     private static void write(NameTree tree, JsonGenerator out) {
         switch (tree) {
-            case NameTree.Leaf(String value) -> out.writeString(value);
+            case NameTree.Leaf(Bytes value) -> out.writeString(value.text());
             case NameTree.Branch(var children) -> {
                 out.writeStartObject();
                 children.forEach((name, child) -> {
@@ -142,15 +138,16 @@ final class JsonFile {
             if (in.currentToken() != JsonToken.START_OBJECT) {
                 throw new UnfitFileException(Fault.BASE64, "kvs");
             }
-            Optional<String> key = Optional.empty();
-            String value = "";
+            Optional<Bytes> key = Optional.empty();
+            Bytes value = Bytes.EMPTY;
             boolean hasLease = false;
             while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = in.currentName();
                 in.nextToken();
                 switch (name) {
                     case "key" -> key = Optional.of(bytes(in.getString(), name));
-                    case "value" -> value = bytes(in.getString(), key.orElse(name));
+                    case "value" ->
+                        value = bytes(in.getString(), key.map(Bytes::toString).orElse(name));
                     case "lease" -> hasLease = !in.getString().equals("0");
                     default -> in.skipChildren();
                 }
@@ -158,14 +155,14 @@ final class JsonFile {
             FileEntry entry = new FileEntry(key.orElseThrow(() -> new UnfitFileException(Fault.BASE64, "kvs")), value);
             entries.add(entry);
             if (hasLease) {
-                entries.lose(Loss.TIME, entry.name());
+                entries.lose(Loss.TIME, entry.name().toString());
             }
         }
     }
 
-    static String bytes(String base64, String name) throws UnfitFileException {
+    static Bytes bytes(String base64, String name) throws UnfitFileException {
         try {
-            return ByteText.of(Base64.getDecoder().decode(base64.strip()));
+            return Bytes.ofBase64(base64.strip());
         } catch (IllegalArgumentException _) {
             throw new UnfitFileException(Fault.BASE64, name);
         }

@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param here what is here; of one that is blocked what stands in its way, here or above
  * @param wanted what would be here
  */
-public record KeyDifference(String key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted) {
+public record KeyDifference(Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted) {
 
     /** How two keys can stand to each other. */
     public enum Kind {

@@ -1,7 +1,7 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +26,9 @@ final class KeyFiles {
         if (format == FileFormat.FOLDER) {
             Files.createDirectory(place);
             for (FileEntry entry : contents.entries()) {
-                Path file = place.resolve(entry.name().replace(separator, '/'));
+                Path file = place.resolve(entry.name().text().replace(separator, '/'));
                 Files.createDirectories(file.getParent());
-                Files.write(file, ByteText.bytes(entry.value()));
+                Files.write(file, entry.value().toArray());
             }
             return;
         }
@@ -107,7 +107,7 @@ final class KeyFiles {
                 if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
                     readFolder(file, name + separator, separator, entries);
                 } else {
-                    entries.add(new FileEntry(name, ByteText.of(bytes(file))));
+                    entries.add(new FileEntry(Bytes.of(name), Bytes.of(bytes(file))));
                 }
             }
         }

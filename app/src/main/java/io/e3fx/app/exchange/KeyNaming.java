@@ -1,14 +1,13 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.FileContents.Naming;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,63 +28,60 @@ record KeyNaming(ApiVersion api, char separator) {
      *
      * @param directory that the names are in
      */
-    FileContents contents(List<Subtree> subtrees, String directory, Naming naming) {
+    FileContents contents(List<Subtree> subtrees, Key directory, Naming naming) {
         List<KeyNode> nodes =
                 subtrees.stream().flatMap(tree -> tree.nodes().stream()).toList();
-        String prefix = naming == Naming.WHOLE ? "" : prefix(directory, nodes);
+        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix(directory, nodes);
         List<FileEntry> entries = new ArrayList<>();
         Losses.Collector losses = new Losses.Collector();
-        Set<String> parents = new HashSet<>();
-        nodes.forEach(node -> parents.add(KeyPaths.parent(node.key())));
+        Set<Key> parents = new HashSet<>();
+        nodes.forEach(node -> parents.add(node.key().parent()));
         for (KeyNode node : nodes) {
-            String key = KeyNames.text(node.key());
+            String key = node.key().toString();
+            Bytes name = node.key().bytes();
             if (node.isDirectory()) {
                 if (!parents.contains(node.key())) {
                     losses.add(Loss.EMPTY_DIRECTORY, key);
                 } else if (node.expiration().isPresent()) {
                     losses.add(Loss.TIME, key);
                 }
-            } else if (!key.startsWith(prefix)) {
+            } else if (!name.startsWith(prefix)) {
                 losses.add(Loss.OWN_VALUE, key);
             } else {
-                String value = node.value().orElse("");
+                Bytes value = node.value().orElse(Bytes.EMPTY);
                 if (LostBytes.areIn(value)) {
                     losses.add(Loss.DAMAGED, key);
                 }
                 if (node.expires() && node.remainingTtl().isEmpty()) {
                     losses.add(Loss.TIME, key);
                 }
-                entries.add(new FileEntry(key.substring(prefix.length()), value, node.remainingTtl()));
+                entries.add(new FileEntry(name.slice(prefix.size(), name.size()), value, node.remainingTtl()));
             }
         }
         return new FileContents(entries, naming, losses.losses());
     }
 
     /** What all keys in a directory begin with. In the root that is a slash only where all have it. */
-    private String prefix(String directory, List<KeyNode> nodes) {
-        String start = String.valueOf(separator);
-        if (!directory.equals(KeyPaths.ROOT)) {
-            return KeyNames.text(directory) + start;
+    private Bytes prefix(Key directory, List<KeyNode> nodes) {
+        Bytes start = Bytes.of(String.valueOf(separator));
+        if (!directory.isRoot()) {
+            return directory.prefix();
         }
         boolean allHaveIt = nodes.stream()
                 .filter(node -> !node.isDirectory())
-                .allMatch(node -> KeyNames.text(node.key()).startsWith(start));
-        return allHaveIt ? start : "";
+                .allMatch(node -> node.key().bytes().startsWith(start));
+        return allHaveIt ? start : Bytes.EMPTY;
     }
 
     /** What keys begin with that go into what somebody calls so; without any name they are called as in the file. */
-    String prefix(String typed) {
-        if (api == ApiVersion.V2) {
-            String path = KeyPaths.normalize(typed);
-            return path.equals(KeyPaths.ROOT) ? path : path + separator;
-        }
-        String name = typed.strip();
-        return name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator;
+    Bytes prefix(String typed) {
+        String name = api == ApiVersion.V2 ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
+        return Bytes.parse(name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator);
     }
 
-    /** The path of the directory of which all keys begin with this. */
-    String top(String prefix) {
-        return prefix.length() < 2 ? KeyPaths.ROOT : KeyNames.path(prefix.substring(0, prefix.length() - 1), separator);
+    /** The directory with this prefix. */
+    Key top(Bytes prefix) {
+        return Key.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
     }
 
     /** Keys that shall be made, after the directories that they are in, and what can not be. */
@@ -96,21 +92,21 @@ record KeyNaming(ApiVersion api, char separator) {
      *
      * @param top the directory into which all go, which is among them unless it is the root
      */
-    Wanted wanted(FileContents contents, String prefix, String top, Instant now) {
+    Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
         Losses.Collector losses = new Losses.Collector();
         List<KeyNode> keys = new ArrayList<>();
-        Set<String> directories = new LinkedHashSet<>();
+        Set<Key> directories = new LinkedHashSet<>();
         for (FileEntry entry : contents.entries()) {
-            String name = prefix + entry.name();
+            Bytes name = prefix.concat(entry.name());
             if (name.isEmpty() || (api == ApiVersion.V2 && !isInV2(name))) {
-                losses.add(Loss.NAME, entry.name());
-            } else if (api == ApiVersion.V2 && ByteText.isBinary(entry.value())) {
-                losses.add(Loss.BYTES, entry.name());
+                losses.add(Loss.NAME, entry.name().toString());
+            } else if (api == ApiVersion.V2 && !entry.value().isText()) {
+                losses.add(Loss.BYTES, entry.name().toString());
             } else {
-                String path = KeyNames.path(name, separator);
-                KeyPaths.ancestors(path).stream()
-                        .filter(above -> !above.equals(KeyPaths.ROOT))
-                        .filter(above -> KeyPaths.isAtOrBelow(above, top))
+                Key path = Key.of(name, separator);
+                path.ancestors().stream()
+                        .filter(above -> !above.isRoot())
+                        .filter(above -> above.isAtOrBelow(top))
                         .forEach(directories::add);
                 keys.add(node(path, entry, now));
             }
@@ -121,33 +117,34 @@ record KeyNaming(ApiVersion api, char separator) {
             if (!directories.contains(key.key())) {
                 nodes.add(key);
             } else if (api == ApiVersion.V2) {
-                losses.add(Loss.ALSO_DIRECTORY, key.key());
+                losses.add(Loss.ALSO_DIRECTORY, key.key().toString());
             } else {
-                nodes.add(called(key, KeyNames.own(key.key())));
+                nodes.add(called(key, key.key().own()));
             }
         }
         return new Wanted(new Subtree(nodes), losses.losses());
     }
 
     /** The v2 API cleans paths, so that other names would be those of other keys. */
-    private static boolean isInV2(String name) {
-        return name.startsWith("/")
-                && KeyPaths.normalize(name).equals(name)
-                && !ByteText.isBinary(name)
-                && !(name + "/").contains("/./")
-                && !(name + "/").contains("/../");
+    private static boolean isInV2(Bytes name) {
+        String path = name.text() + "/";
+        return name.isText()
+                && path.startsWith("/")
+                && !path.contains("//")
+                && !path.contains("/./")
+                && !path.contains("/../");
     }
 
-    private static KeyNode node(String path, FileEntry entry, Instant now) {
+    private static KeyNode node(Key path, FileEntry entry, Instant now) {
         return new KeyNode(
                 path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), List.of(), 0, 0);
     }
 
-    private static KeyNode called(KeyNode key, String path) {
+    private static KeyNode called(KeyNode key, Key path) {
         return new KeyNode(path, key.value(), false, key.expiration(), key.ttl(), List.of(), 0, 0);
     }
 
-    private static KeyNode directory(String path) {
+    private static KeyNode directory(Key path) {
         return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 }

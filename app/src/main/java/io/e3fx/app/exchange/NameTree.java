@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.launcher.client.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
 sealed interface NameTree {
 
     /** A value. */
-    record Leaf(String value) implements NameTree {}
+    record Leaf(Bytes value) implements NameTree {}
 
     /** A directory; it may grow while it is made. */
     record Branch(Map<String, NameTree> children) implements NameTree {}
@@ -19,7 +20,7 @@ sealed interface NameTree {
         Branch root = new Branch(new LinkedHashMap<>());
         Pattern separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
         for (FileEntry entry : entries) {
-            String[] names = separated.split(entry.name(), -1);
+            String[] names = separated.split(entry.name().text(), -1);
             Branch at = root;
             for (int i = 0; i < names.length - 1; i++) {
                 at = (Branch) at.children().computeIfAbsent(names[i], _ -> new Branch(new LinkedHashMap<>()));

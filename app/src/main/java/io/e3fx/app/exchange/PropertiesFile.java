@@ -18,7 +18,8 @@ final class PropertiesFile {
     /** In ASCII, which every version of Java reads. */
     static String write(List<FileEntry> entries) {
         Properties properties = new Properties();
-        entries.forEach(entry -> properties.setProperty(entry.name(), entry.value()));
+        entries.forEach(entry ->
+                properties.setProperty(entry.name().text(), entry.value().text()));
         StringWriter text = new StringWriter();
         try {
             properties.store(text, null);

@@ -3,9 +3,8 @@ package io.e3fx.app.exchange;
 import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.Formats;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -66,12 +65,11 @@ final class YamlFile {
 
     private static Node node(NameTree tree) {
         return switch (tree) {
-            case NameTree.Leaf(String value)
-            when ByteText.isBinary(value) ->
+            case NameTree.Leaf(Bytes value)
+            when !value.isText() -> new ScalarNode(BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
+            case NameTree.Leaf(Bytes value) ->
                 new ScalarNode(
-                        BINARY, Base64.getEncoder().encodeToString(ByteText.bytes(value)), ScalarStyle.DOUBLE_QUOTED);
-            case NameTree.Leaf(String value) ->
-                new ScalarNode(Tag.STR, value, isBlock(value) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
+                        Tag.STR, value.text(), isBlock(value.text()) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
             case NameTree.Branch(var children) -> {
                 List<NodeTuple> tuples = new ArrayList<>();
                 children.forEach((name, child) -> tuples.add(new NodeTuple(
@@ -140,8 +138,8 @@ final class YamlFile {
                 case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, whole);
                 case ScalarNode value
                 when value.getTag().equals(BINARY) ->
-                    entries.add(
-                            new FileEntry(whole, JsonFile.bytes(value.getValue().replaceAll("\\s", ""), whole)));
+                    entries.add(new FileEntry(
+                            Bytes.of(whole), JsonFile.bytes(value.getValue().replaceAll("\\s", ""), whole)));
                 case ScalarNode value -> entries.add(new FileEntry(whole, value.getValue()));
                 default -> entries.lose(Loss.LIST, whole);
             }

@@ -1,6 +1,6 @@
 package io.e3fx.app.formats;
 
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -15,8 +15,8 @@ public enum ByteSpelling {
     private static final int LETTERS_IN_LINE = 76;
 
     /** The bytes of a value. */
-    public String spell(String value) {
-        byte[] bytes = ByteText.bytes(value);
+    public String spell(Bytes value) {
+        byte[] bytes = value.toArray();
         if (this == BASE64) {
             return Base64.getMimeEncoder(LETTERS_IN_LINE, new byte[] {'\n'}).encodeToString(bytes);
         }
@@ -30,10 +30,10 @@ public enum ByteSpelling {
     }
 
     /** The value whose bytes are written so; absent when there is none. Blanks and line ends count for nothing. */
-    public Optional<String> value(String typed) {
+    public Optional<Bytes> value(String typed) {
         String digits = typed.replaceAll("\\s+", "");
         try {
-            return Optional.of(ByteText.of(
+            return Optional.of(Bytes.of(
                     this == BASE64
                             ? Base64.getDecoder().decode(digits)
                             : HexFormat.of().parseHex(digits)));

@@ -1,6 +1,6 @@
 package io.e3fx.app.formats;
 
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Optional;
@@ -12,10 +12,10 @@ public final class Gzip {
     private Gzip() {}
 
     /** What is in the value; absent when it is damaged, or more than anybody reads. */
-    public static Optional<String> unpacked(String value) {
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(ByteText.bytes(value)))) {
+    public static Optional<Bytes> unpacked(Bytes value) {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(value.toArray()))) {
             byte[] bytes = in.readNBytes(Formats.MOST_CHARACTERS + 1);
-            return bytes.length > Formats.MOST_CHARACTERS ? Optional.empty() : Optional.of(ByteText.of(bytes));
+            return bytes.length > Formats.MOST_CHARACTERS ? Optional.empty() : Optional.of(Bytes.of(bytes));
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package io.e3fx.app.formats;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class KubernetesObject {
 
-    static final String START = "k8s\0";
+    static final Bytes START = Bytes.of("k8s\0");
 
     /** Who has set what: longer than the object, and left out as kubectl does. */
     private static final String MANAGED_FIELDS = "managedFields";
@@ -50,12 +50,13 @@ public final class KubernetesObject {
     private KubernetesObject() {}
 
     /** The object of a value in lines; absent when it is none, or damaged. */
-    public static Optional<String> text(String value) {
+    public static Optional<String> text(Bytes value) {
         if (!value.startsWith(START)) {
             return Optional.empty();
         }
         try {
-            UnknownFieldSet envelope = UnknownFieldSet.parseFrom(ByteText.bytes(value.substring(START.length())));
+            UnknownFieldSet envelope = UnknownFieldSet.parseFrom(
+                    value.slice(START.size(), value.size()).toArray());
             UnknownFieldSet type = UnknownFieldSet.parseFrom(bytes(envelope, 1));
             UnknownFieldSet object = UnknownFieldSet.parseFrom(bytes(envelope, 2));
             KubernetesObject text = new KubernetesObject();
@@ -124,8 +125,7 @@ public final class KubernetesObject {
 
     /** What is no text for people and reads as a message is one. */
     private static Optional<UnknownFieldSet> message(ByteString bytes, int level) {
-        String text = ByteText.of(bytes.toByteArray());
-        boolean isText = !isBinary(text) && !text.startsWith("\n");
+        boolean isText = !isBinary(bytes) && !bytes.toStringUtf8().startsWith("\n");
         if (isText || level >= Formats.DEEPEST) {
             return Optional.empty();
         }
@@ -136,8 +136,8 @@ public final class KubernetesObject {
         }
     }
 
-    private static boolean isBinary(String text) {
-        return ByteText.isBinary(text) || UNREADABLE.matcher(text).find();
+    private static boolean isBinary(ByteString bytes) {
+        return !bytes.isValidUtf8() || UNREADABLE.matcher(bytes.toStringUtf8()).find();
     }
 
     /** Maps are lists of names with their values. */
@@ -145,7 +145,7 @@ public final class KubernetesObject {
         return message.filter(entry -> entry.asMap().size() == 2
                         && entry.getField(1).getLengthDelimitedList().size() == 1
                         && entry.getField(2).getLengthDelimitedList().size() == 1
-                        && !isBinary(ByteText.of(bytes(entry, 1).toByteArray())))
+                        && !isBinary(bytes(entry, 1)))
                 .isPresent();
     }
 
@@ -157,8 +157,8 @@ public final class KubernetesObject {
     }
 
     private void text(int level, String name, ByteString bytes) {
-        String text = ByteText.of(bytes.toByteArray());
-        if (isBinary(text) || !text.contains("\n")) {
+        String text = bytes.toStringUtf8();
+        if (isBinary(bytes) || !text.contains("\n")) {
             line(level, name, scalar(bytes));
             return;
         }
@@ -175,9 +175,10 @@ public final class KubernetesObject {
     }
 
     private static String scalar(ByteString bytes) {
-        String text = ByteText.of(bytes.toByteArray());
-        if (isBinary(text)) {
-            return "!!binary " + ByteSpelling.BASE64.spell(text).replace("\n", "");
+        String text = bytes.toStringUtf8();
+        if (isBinary(bytes)) {
+            return "!!binary "
+                    + ByteSpelling.BASE64.spell(Bytes.of(bytes.toByteArray())).replace("\n", "");
         }
         return PLAIN.matcher(text).matches()
                 ? text

@@ -1,5 +1,6 @@
 package io.e3fx.app.formats;
 
+import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 
 /** Something about a value that has to be said before it is written. Immutable. */
@@ -15,9 +16,9 @@ public sealed interface ValueWarning {
         private static final char REPLACEMENT = '\uFFFD';
 
         /** The warning, if the value has such characters. */
-        public static Optional<LostBytes> of(String value) {
-            int count = (int) value.chars().filter(c -> c == REPLACEMENT).count();
-            return count == 0 ? Optional.empty() : Optional.of(new LostBytes(count));
+        public static Optional<LostBytes> of(Bytes value) {
+            int count = (int) value.text().chars().filter(c -> c == REPLACEMENT).count();
+            return count == 0 || !value.isText() ? Optional.empty() : Optional.of(new LostBytes(count));
         }
     }
 
@@ -43,7 +44,9 @@ public sealed interface ValueWarning {
     }
 
     /** What is to be said, if anything, when the value replaces the one before. */
-    static Optional<ValueWarning> of(String before, String value) {
-        return LostBytes.of(value).<ValueWarning>map(warning -> warning).or(() -> Broken.of(before, value));
+    static Optional<ValueWarning> of(Bytes before, Bytes value) {
+        return LostBytes.of(value)
+                .<ValueWarning>map(warning -> warning)
+                .or(() -> Broken.of(before.text(), value.text()));
     }
 }

@@ -2,13 +2,12 @@ package io.e3fx.app.history;
 
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
@@ -19,7 +18,7 @@ import javafx.stage.Window;
 /** Keys that were deleted, of which some or all can be made again. */
 final class DeletedDialog extends PastDialog {
 
-    private final String path;
+    private final Key path;
     private final Texts texts;
     private final Consumer<List<KeyNode>> bringBack;
     private final Label summary = Nodes.label("", "dialog-sentence");
@@ -30,7 +29,7 @@ final class DeletedDialog extends PastDialog {
      * @param path of a key, or of the directory that they were in
      * @param bringBack makes these again
      */
-    DeletedDialog(Window owner, String path, PastKeys past, PageContext context, Consumer<List<KeyNode>> bringBack) {
+    DeletedDialog(Window owner, Key path, PastKeys past, PageContext context, Consumer<List<KeyNode>> bringBack) {
         super(owner, "deleted", path, revisions -> past.deleted(path, revisions), context);
         this.path = path;
         this.texts = context.texts();
@@ -48,14 +47,14 @@ final class DeletedDialog extends PastDialog {
     String line(Event change) {
         return text(
                 "deleted.line",
-                KeyNames.text(change.node().key()),
+                change.node().key().toString(),
                 Texts.number(change.node().modifiedIndex()));
     }
 
     /** A directory comes back as a whole; nobody wants back all that was ever deleted anywhere. */
     @Override
     void choose() {
-        if (path.equals(KeyPaths.ROOT)) {
+        if (path.isRoot()) {
             changes().getSelectionModel().clearSelection();
         } else {
             changes().getSelectionModel().selectAll();

@@ -16,6 +16,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.PastKeys;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -56,14 +57,14 @@ public final class HistoryCommands {
 
     /** Of a directory it is what was deleted in it. */
     private void showVersions() {
-        Optional<String> chosen = cluster.keys().selectedProperty().get();
+        Optional<Key> chosen = cluster.keys().selectedProperty().get();
         if (chosen.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
             showDeleted(cluster.chosenDirectory());
             return;
         }
-        String key = chosen.get();
+        Key key = chosen.get();
         past().ifPresent(past -> {
-            Together keys = access.together(new TaskLabel(Activity.RESTORE, key));
+            Together keys = access.together(new TaskLabel(Activity.RESTORE, key.toString()));
             new HistoryDialog(host.window(), key, past, keys, context, () -> {
                         operations.done(context.texts().get("history.done", key), keys.number());
                         cluster.keys().reveal(key);
@@ -73,7 +74,7 @@ public final class HistoryCommands {
     }
 
     /** Offers to make deleted keys again: this one, and those below it. */
-    public void showDeleted(String path) {
+    public void showDeleted(Key path) {
         past().ifPresent(past ->
                 new DeletedDialog(host.window(), path, past, context, keys -> bringBack(path, keys)).show());
     }
@@ -86,9 +87,9 @@ public final class HistoryCommands {
         return past;
     }
 
-    private void bringBack(String path, List<KeyNode> keys) {
+    private void bringBack(Key path, List<KeyNode> keys) {
         Instant now = context.clock().instant();
-        String first = keys.getFirst().key();
+        Key first = keys.getFirst().key();
         TransferPlan plan = new TransferPlan(
                 Transfer.Kind.RESTORE,
                 keys.stream()
@@ -97,7 +98,7 @@ public final class HistoryCommands {
                 now,
                 List.of());
         operations.run(
-                new TaskLabel(Activity.RESTORE, keys.size() == 1 ? first : path),
+                new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
                 access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), context.clock()),
                 () -> cluster.keys().reveal(first));
     }

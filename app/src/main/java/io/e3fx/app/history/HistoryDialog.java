@@ -1,6 +1,7 @@
 package io.e3fx.app.history;
 
 import io.e3fx.app.compare.ComparisonView;
+import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
@@ -8,7 +9,9 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
@@ -24,7 +27,7 @@ final class HistoryDialog extends PastDialog {
     /** More of a value would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
-    private final String key;
+    private final Key key;
     private final KeyAccess access;
     private final PageContext context;
     private final Runnable broughtBack;
@@ -38,8 +41,7 @@ final class HistoryDialog extends PastDialog {
      * @param access writes the one that shall come back
      * @param broughtBack done after that
      */
-    HistoryDialog(
-            Window owner, String key, PastKeys past, KeyAccess access, PageContext context, Runnable broughtBack) {
+    HistoryDialog(Window owner, Key key, PastKeys past, KeyAccess access, PageContext context, Runnable broughtBack) {
         super(owner, "history", key, revisions -> past.versions(key, revisions), context);
         this.key = key;
         this.access = access;
@@ -98,8 +100,8 @@ final class HistoryDialog extends PastDialog {
     }
 
     private void showChosen() {
-        Optional<String> then = chosen().flatMap(change -> change.node().value());
-        String shown = then.orElse("");
+        Optional<Bytes> then = chosen().flatMap(change -> change.node().value());
+        String shown = then.map(ByteKind::readable).orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
         action().setDisable(then.isEmpty() || chosen().equals(Optional.of(now())));
         Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
@@ -109,13 +111,13 @@ final class HistoryDialog extends PastDialog {
                             now().action().isRemoval() ? "history.difference.gone" : "history.difference",
                             Texts.number(now().node().modifiedIndex())),
                     shown,
-                    now().node().value().orElse(""));
+                    now().node().value().map(ByteKind::readable).orElse(""));
         }
     }
 
     @Override
     protected void send() {
-        String old = chosen().flatMap(change -> change.node().value()).orElse("");
+        Bytes old = chosen().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
         long lease = chosenLease();
         long newest = now().node().modifiedIndex();
         boolean isGone = now().action().isRemoval();

@@ -9,6 +9,7 @@ import io.e3fx.app.session.PastKeys;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -43,7 +44,7 @@ abstract class PastDialog extends RequestDialog {
      * @param name of the texts
      * @param path what is asked about
      */
-    PastDialog(Window owner, String name, String path, Reading reading, PageContext context) {
+    PastDialog(Window owner, String name, Key path, Reading reading, PageContext context) {
         super(
                 owner,
                 Icon.HISTORY,
@@ -60,7 +61,7 @@ abstract class PastDialog extends RequestDialog {
         changes.setId("past-changes");
         changes.setAccessibleText(context.texts().get(name + ".accessible"));
         changes.setCellFactory(_ -> new ChangeCell());
-        Label title = Nodes.label(path, "dialog-path");
+        Label title = Nodes.label(path.toString(), "dialog-path");
         title.setWrapText(true);
         content().getStyleClass().add("past");
         content().getChildren().addAll(title, sentence, further);

@@ -2,6 +2,7 @@ package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.LineFlow;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Key;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,12 +17,12 @@ final class ChildTable extends LineFlow<ChildRow> {
 
     private final Texts texts;
     private final InstantSource clock;
-    private final Consumer<String> open;
+    private final Consumer<Key> open;
     private Children children = Children.none();
-    private Optional<String> chosen = Optional.empty();
+    private Optional<Key> chosen = Optional.empty();
     private ColumnWidths columns = ColumnWidths.styled();
 
-    ChildTable(Texts texts, InstantSource clock, Consumer<String> open) {
+    ChildTable(Texts texts, InstantSource clock, Consumer<Key> open) {
         this.texts = texts;
         this.clock = clock;
         this.open = open;

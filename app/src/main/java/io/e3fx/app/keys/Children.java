@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -62,12 +63,12 @@ public final class Children {
     }
 
     /** The one with this whole path. */
-    public Optional<TreeEntry> find(String key) {
+    public Optional<TreeEntry> find(Key key) {
         return directories.find(key).or(() -> keys.find(key));
     }
 
     /** The place of the one with this whole path; less than 0 when it is not there. */
-    public int indexOf(String key) {
+    public int indexOf(Key key) {
         int place = directories.indexOf(key);
         if (place >= 0) {
             return place;
@@ -84,7 +85,7 @@ public final class Children {
     }
 
     /** These without the one of this path. */
-    Children minus(String key) {
+    Children minus(Key key) {
         return new Children(directories.minus(key), keys.minus(key));
     }
 
@@ -94,8 +95,8 @@ public final class Children {
     }
 
     /** The hidden ones among the children of this directory: they stand side by side. */
-    List<TreeEntry> hidden(String directory) {
-        String first = KeyPaths.child(directory, "_");
+    List<TreeEntry> hidden(Key directory) {
+        Key first = directory.child("_");
         List<TreeEntry> hidden = new ArrayList<>();
         directories.forEachWhile(first, TreeEntry::isHidden, hidden::add);
         keys.forEachWhile(first, TreeEntry::isHidden, hidden::add);

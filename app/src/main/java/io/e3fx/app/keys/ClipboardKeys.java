@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,25 +10,25 @@ import java.util.Optional;
  * @param keys their paths, the root never
  * @param kind what shall be done with them
  */
-record ClipboardKeys(List<String> keys, TreeDrops.Kind kind) {
+record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
 
     ClipboardKeys {
-        keys = keys.stream().filter(key -> !key.equals(KeyPaths.ROOT)).toList();
+        keys = keys.stream().filter(key -> !key.isRoot()).toList();
     }
 
     /** The directory that a line stands for as a target: itself, or the one that holds it. */
-    static String directoryOf(TreeLine line) {
+    static Key directoryOf(TreeLine line) {
         return line.isNode() && line.state() == TreeLine.State.LEAF
-                ? KeyPaths.parent(line.id())
+                ? line.key().parent()
                 : line.row().path();
     }
 
     /** Where these land on that line; absent where they can't: in themselves, or where all of them are to be moved to. */
-    Optional<String> target(TreeLine line) {
-        String directory = directoryOf(line);
-        boolean isInside = keys.stream().anyMatch(key -> KeyPaths.isAtOrBelow(directory, key));
+    Optional<Key> target(TreeLine line) {
+        Key directory = directoryOf(line);
+        boolean isInside = keys.stream().anyMatch(key -> directory.isAtOrBelow(key));
         boolean isHome = kind == TreeDrops.Kind.MOVE
-                && keys.stream().allMatch(key -> KeyPaths.parent(key).equals(directory));
+                && keys.stream().allMatch(key -> key.parent().equals(directory));
         return keys.isEmpty() || isInside || isHome ? Optional.empty() : Optional.of(directory);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +13,15 @@ import java.util.function.Supplier;
  */
 final class DirectoryContents {
 
-    private final String top;
+    private final Key top;
     private final Supplier<KeyTree> tree;
     private final Filtering filtering;
     private final DirectoryLoads loads;
 
     /** What is said instead of the children of a directory that was not read. */
-    private final Map<String, TreeRow> remarks = new HashMap<>();
+    private final Map<Key, TreeRow> remarks = new HashMap<>();
 
-    DirectoryContents(String top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
+    DirectoryContents(Key top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
         this.top = top;
         this.tree = tree;
         this.filtering = filtering;
@@ -28,12 +29,12 @@ final class DirectoryContents {
     }
 
     /** Says this instead of the directory's children. */
-    void remark(String directory, TreeRow remark) {
+    void remark(Key directory, TreeRow remark) {
         remarks.put(directory, remark);
     }
 
     /** Says nothing any more instead of the directory's children. */
-    void forgetRemark(String directory) {
+    void forgetRemark(Key directory) {
         remarks.remove(directory);
     }
 
@@ -43,12 +44,12 @@ final class DirectoryContents {
     }
 
     /** The directories of which something is said. */
-    Set<String> remarked() {
+    Set<Key> remarked() {
         return Set.copyOf(remarks.keySet());
     }
 
     /** The children of a directory that are shown; absent while they are not known. */
-    Optional<Children> shown(String directory) {
+    Optional<Children> shown(Key directory) {
         Optional<Children> all = tree.get().directory(directory).map(KeyTree.Directory::children);
         return filtering
                 .result()
@@ -58,7 +59,7 @@ final class DirectoryContents {
     }
 
     /** What is right below it. */
-    TreeLines.Contents below(String directory) {
+    TreeLines.Contents below(Key directory) {
         Optional<Children> shown = shown(directory);
         if (remarks.containsKey(directory)) {
             return new TreeLines.Contents(Children.none(), Optional.ofNullable(remarks.get(directory)));
@@ -83,7 +84,7 @@ final class DirectoryContents {
     }
 
     /** The directory at the top has its line even when there is no such directory. */
-    private TreeRow unknown(String directory) {
+    private TreeRow unknown(Key directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
         if (progress.isEmpty() && directory.equals(top)) {
             return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);

@@ -3,6 +3,7 @@ package io.e3fx.app.keys;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.ArrayDeque;
@@ -44,17 +45,16 @@ final class DirectoryLoads {
 
     private final KeyAccess access;
     private final Background background;
-    private final Consumer<String> progressed;
-    private final BiConsumer<String, Loaded> done;
-    private final Map<String, Progress> progress = new HashMap<>();
-    private final Map<String, Subscription> running = new HashMap<>();
-    private final Deque<String> waiting = new ArrayDeque<>();
+    private final Consumer<Key> progressed;
+    private final BiConsumer<Key, Loaded> done;
+    private final Map<Key, Progress> progress = new HashMap<>();
+    private final Map<Key, Subscription> running = new HashMap<>();
+    private final Deque<Key> waiting = new ArrayDeque<>();
 
     /** Those being read whose answer may be from before a gap, so that it is worth nothing. */
-    private final Set<String> overtaken = new HashSet<>();
+    private final Set<Key> overtaken = new HashSet<>();
 
-    DirectoryLoads(
-            KeyAccess access, Background background, Consumer<String> progressed, BiConsumer<String, Loaded> done) {
+    DirectoryLoads(KeyAccess access, Background background, Consumer<Key> progressed, BiConsumer<Key, Loaded> done) {
         this.access = access;
         this.background = background;
         this.progressed = progressed;
@@ -62,7 +62,7 @@ final class DirectoryLoads {
     }
 
     /** Reads it next. */
-    void soon(String directory) {
+    void soon(Key directory) {
         if (!running.containsKey(directory)) {
             waiting.remove(directory);
             waiting.addFirst(directory);
@@ -72,8 +72,8 @@ final class DirectoryLoads {
     }
 
     /** Reads them after those that wait. */
-    void later(Set<String> directories) {
-        for (String directory : directories) {
+    void later(Set<Key> directories) {
+        for (Key directory : directories) {
             if (progress.putIfAbsent(directory, new Progress(0, 0)) == null) {
                 waiting.addLast(directory);
             }
@@ -87,7 +87,7 @@ final class DirectoryLoads {
     }
 
     /** Gives the reading up; false if it was not under way. */
-    boolean cancel(String directory) {
+    boolean cancel(Key directory) {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
         overtaken.remove(directory);
@@ -100,13 +100,13 @@ final class DirectoryLoads {
     }
 
     /** How far it is, if it is under way. */
-    Optional<Progress> progress(String directory) {
+    Optional<Progress> progress(Key directory) {
         return Optional.ofNullable(progress.get(directory));
     }
 
     private void startWaiting() {
         while (running.size() < MOST_AT_ONCE && !waiting.isEmpty()) {
-            String directory = waiting.removeFirst();
+            Key directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
             running.put(directory, Subscription.EMPTY);
             Subscription task = background.runInterruptibly(collector::read, loaded -> loaded(directory, loaded));
@@ -114,7 +114,7 @@ final class DirectoryLoads {
         }
     }
 
-    private void loaded(String directory, Loaded loaded) {
+    private void loaded(Key directory, Loaded loaded) {
         running.remove(directory);
         if (overtaken.remove(directory)) {
             waiting.addFirst(directory);
@@ -127,12 +127,12 @@ final class DirectoryLoads {
 
     /** Collects the children of one directory. Confined to the thread that reads. */
     private final class Collector implements Listing {
-        private final String directory;
+        private final Key directory;
         private List<TreeEntry> entries = new ArrayList<>();
         private boolean isTooMany;
         private long lastNanos = System.nanoTime();
 
-        Collector(String directory) {
+        Collector(Key directory) {
             this.directory = directory;
         }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -28,16 +29,16 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     /** What the table asks of the window around it. */
     public interface Actions {
         /** Shows another place. */
-        void open(String path);
+        void open(Key path);
 
         /** Makes a key in this directory. */
-        void newKey(String directory);
+        void newKey(Key directory);
 
         /** Makes a directory in this directory. */
-        void newDirectory(String directory);
+        void newDirectory(Key directory);
 
         /** Removes this directory, after asking. */
-        void delete(String directory);
+        void delete(Key directory);
     }
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -53,7 +54,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Button delete;
     private final Button addKey;
     private final Subscriptions subscriptions = new Subscriptions();
-    private Optional<String> shown = Optional.empty();
+    private Optional<Key> shown = Optional.empty();
 
     /**
      * A table of nothing.
@@ -101,13 +102,13 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     /** Shows this directory. */
-    public void show(String directory) {
+    public void show(Key directory) {
         if (shown.equals(Optional.of(directory))) {
             return;
         }
         shown = Optional.of(directory);
         breadcrumb.show(directory);
-        Nodes.show(delete, !directory.equals(KeyPaths.ROOT));
+        Nodes.show(delete, !directory.isRoot());
         model.ensureLoaded(directory);
         refresh();
     }
@@ -147,7 +148,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void withShown(Consumer<String> action) {
+    private void withShown(Consumer<Key> action) {
         shown.ifPresent(action);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -12,28 +13,28 @@ final class ExpandedDirectories {
     private final OpenDirectories forFilter = new OpenDirectories();
 
     /** Opens it; false if it was open. */
-    boolean open(String directory) {
+    boolean open(Key directory) {
         return open.add(directory);
     }
 
     /** Closes it, whatever has opened it; false if it was not open. */
-    boolean close(String directory) {
+    boolean close(Key directory) {
         boolean wasOpen = open.remove(directory);
         return forFilter.remove(directory) || wasOpen;
     }
 
     /** Whether a person has opened it. */
-    boolean isOpen(String directory) {
+    boolean isOpen(Key directory) {
         return open.contains(directory);
     }
 
     /** Whether what is in it is visible. */
-    boolean isShownOpen(String directory) {
+    boolean isShownOpen(Key directory) {
         return open.contains(directory) || forFilter.contains(directory);
     }
 
     /** Those that are children of this one, sorted. */
-    List<String> in(String directory) {
+    List<Key> in(Key directory) {
         if (forFilter.in(directory).isEmpty()) {
             return List.copyOf(open.in(directory));
         }
@@ -44,24 +45,24 @@ final class ExpandedDirectories {
     }
 
     /** What the filter opens from now on. */
-    void openForFilter(Collection<String> directories) {
+    void openForFilter(Collection<Key> directories) {
         forFilter.removeAll();
         directories.forEach(forFilter::add);
     }
 
     /** Closes what is below it. */
-    void closeBelow(String directory) {
-        for (String child : List.copyOf(open.in(directory))) {
+    void closeBelow(Key directory) {
+        for (Key child : List.copyOf(open.in(directory))) {
             open.remove(child);
             closeBelow(child);
         }
     }
 
     /** Closes what is in the directory no longer; a hidden one may be there although no listing has it. */
-    void closeGone(String directory, Children children) {
-        for (String child : List.copyOf(open.in(directory))) {
+    void closeGone(Key directory, Children children) {
+        for (Key child : List.copyOf(open.in(directory))) {
             boolean isHere = children.find(child).filter(TreeEntry::isDirectory).isPresent();
-            if (!isHere && !KeyPaths.isHidden(child)) {
+            if (!isHere && !child.isHidden()) {
                 open.remove(child);
                 closeBelow(child);
             }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ record Filter(String text) {
      * @param matches how many keys and directories fit
      * @param unread how many directories were not read, so that nothing is known of what is in them
      */
-    record Left(Map<String, Children> children, Set<String> leading, int matches, int unread) {}
+    record Left(Map<Key, Children> children, Set<Key> leading, int matches, int unread) {}
 
     Filter {
         text = text.strip().toLowerCase(Locale.ROOT);
@@ -36,7 +37,7 @@ record Filter(String text) {
     /** Where the name shows what was looked for. */
     Optional<Span> in(String name) {
         String part = text.substring(text.lastIndexOf('/') + 1);
-        int place = part.isEmpty() ? -1 : find(name, 0, part);
+        int place = part.isEmpty() ? -1 : find(name, part);
         return place < 0 ? Optional.empty() : Optional.of(new Span(place, place + part.length()));
     }
 
@@ -45,12 +46,12 @@ record Filter(String text) {
 
     /** Leaves what fits, all below a directory that fits, and what leads to it. Takes a while when much is loaded. */
     Left leave(KeyTree tree) {
-        Map<String, Children> left = new HashMap<>();
-        Set<String> leading = new HashSet<>();
+        Map<Key, Children> left = new HashMap<>();
+        Set<Key> leading = new HashSet<>();
         int[] matches = new int[1];
         int[] unread = new int[1];
         // Backwards, so that what is in a directory is known before the directory itself.
-        for (String directory : List.copyOf(tree.loadedDirectories()).reversed()) {
+        for (Key directory : List.copyOf(tree.loadedDirectories()).reversed()) {
             Children all =
                     tree.directory(directory).map(KeyTree.Directory::children).orElse(Children.none());
             boolean isInside = isInsideOfOneThatFits(directory);
@@ -70,19 +71,17 @@ record Filter(String text) {
         return new Left(left, leading, matches[0], unread[0]);
     }
 
-    private boolean isInsideOfOneThatFits(String directory) {
-        return !directory.equals(KeyPaths.ROOT)
-                && (fits(directory)
-                        || KeyPaths.ancestors(directory).stream().skip(1).anyMatch(this::fits));
+    private boolean isInsideOfOneThatFits(Key directory) {
+        return !directory.isRoot()
+                && (fits(directory) || directory.ancestors().stream().skip(1).anyMatch(this::fits));
     }
 
-    private boolean fits(String key) {
-        return find(key, text.indexOf('/') >= 0 ? 0 : key.lastIndexOf('/') + 1, text) >= 0;
+    private boolean fits(Key key) {
+        return find((text.indexOf('/') >= 0 ? key.bytes() : key.name()).text(), text) >= 0;
     }
 
-    /** Without making another string of the name: there may be a million of them. */
-    private static int find(String name, int from, String part) {
-        for (int place = from; place <= name.length() - part.length(); place++) {
+    private static int find(String name, String part) {
+        for (int place = 0; place <= name.length() - part.length(); place++) {
             if (name.regionMatches(true, place, part, 0, part.length())) {
                 return place;
             }

@@ -5,6 +5,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,10 +31,10 @@ final class KeyCell extends HBox {
     /** What a line tells of itself. */
     interface Host {
         /** The arrow of a directory was clicked. */
-        void toggle(String directory);
+        void toggle(Key directory);
 
         /** The keyboard shall stand on the line. */
-        void stepTo(String id);
+        void stepTo(LineId id);
 
         /** The line was pressed. */
         void pressed(TreeLine line, MouseEvent press);
@@ -42,28 +43,28 @@ final class KeyCell extends HBox {
         void clicked(TreeLine line, MouseEvent click);
 
         /** The reading of a directory shall end. */
-        void cancel(String directory);
+        void cancel(Key directory);
 
         /** Whether the line has just changed. */
-        boolean isFlashing(String id);
+        boolean isFlashing(Key id);
 
         /** Whether something is typed into the key and not saved. */
-        boolean hasDraft(String id);
+        boolean hasDraft(Key id);
 
         /** Whether a person has marked it to come back to. */
-        boolean isBookmark(String id);
+        boolean isBookmark(Key id);
 
         /** Whether a person is told when somebody else changes it. */
-        boolean isWatched(String id);
+        boolean isWatched(Key id);
 
         /** Whether what is dragged would land in it. */
-        boolean isDropTarget(String id);
+        boolean isDropTarget(Key id);
 
         /** Whether the line is chosen. */
-        boolean isChosen(String id);
+        boolean isChosen(Key id);
 
         /** Whether the keyboard stands on the line. */
-        boolean isCursor(String id);
+        boolean isCursor(LineId id);
 
         /** What is looked for in names. */
         Filter filter();
@@ -188,12 +189,12 @@ final class KeyCell extends HBox {
     void show(TreeLine now, int newPlace) {
         shown = Optional.of(now);
         place = newPlace;
-        isChosen = host.isChosen(now.id());
+        isChosen = now.isNode() && host.isChosen(now.key());
         isCursor = host.isCursor(now.id());
         pseudoClassStateChanged(SELECTED, isChosen);
         pseudoClassStateChanged(CURSOR, isCursor);
-        pseudoClassStateChanged(CHANGED, host.isFlashing(now.id()));
-        pseudoClassStateChanged(DROP_TARGET, host.isDropTarget(now.id()));
+        pseudoClassStateChanged(CHANGED, now.isNode() && host.isFlashing(now.key()));
+        pseudoClassStateChanged(DROP_TARGET, now.isNode() && host.isDropTarget(now.key()));
         double width = INDENT * now.depth();
         indent.setMinWidth(width);
         indent.setPrefWidth(width);
@@ -203,9 +204,9 @@ final class KeyCell extends HBox {
         Nodes.show(cancel, now.row() instanceof TreeRow.Loading);
         Nodes.style(before, "remark", !now.isNode());
         Nodes.style(badge, "ttl", hasTime());
-        Nodes.show(draft, host.hasDraft(now.id()));
-        Nodes.show(star, host.isBookmark(now.id()));
-        Nodes.show(bell, host.isWatched(now.id()));
+        Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
+        Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
+        Nodes.show(bell, now.isNode() && host.isWatched(now.key()));
         if (now.row() instanceof TreeRow.Node node) {
             showNode(now, node);
         } else {
@@ -215,7 +216,7 @@ final class KeyCell extends HBox {
 
     private void showNode(TreeLine now, TreeRow.Node row) {
         TreeEntry entry = row.entry();
-        String shownName = now.depth() == 0 ? entry.key() : entry.name();
+        String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
         String end = row.count().isPresent() ? Texts.number(row.count().getAsInt()) : "";
         String time = "";
         if (entry.expiration().isPresent()) {
@@ -235,7 +236,7 @@ final class KeyCell extends HBox {
                 shownName,
                 end.isEmpty() ? "" : texts.get("tree.line.count", end),
                 spokenTtl(texts, entry, time),
-                KeyPaths.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
+                entry.key().isHidden() ? texts.get("tree.line.hidden") : "",
                 texts.get("tree.line.level", now.depth() + 1),
                 host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
                 host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
@@ -275,7 +276,7 @@ final class KeyCell extends HBox {
             case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
             case TreeRow.Node node -> node.entry().name();
         };
-        String rest = row instanceof TreeRow.Unreadable(String _, String problem) ? problem : "";
+        String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
         showName(title, "", "");
         preview.setText(rest);
         Nodes.show(badge, false);
@@ -301,7 +302,7 @@ final class KeyCell extends HBox {
         }
         TreeLine now = shown.get();
         if (now.state() != TreeLine.State.LEAF && isOn(press, arrow)) {
-            host.toggle(now.id());
+            host.toggle(now.key());
         } else {
             host.pressed(now, press);
         }
@@ -333,7 +334,7 @@ final class KeyCell extends HBox {
     }
 
     private void toggleFrom(TreeLine.State state) {
-        shown.filter(line -> line.state() == state).ifPresent(line -> host.toggle(line.id()));
+        shown.filter(line -> line.state() == state).ifPresent(line -> host.toggle(line.key()));
     }
 
     private static boolean isOn(MouseEvent event, Region part) {

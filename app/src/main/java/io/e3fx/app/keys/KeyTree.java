@@ -1,12 +1,14 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.pcollections.PVector;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
@@ -38,7 +40,7 @@ public final class KeyTree {
      * @param directories the loaded directories whose list of children is another now
      * @param keys the keys in them that were added or got another value
      */
-    public record Step(KeyTree tree, Set<String> directories, Set<String> keys) {}
+    public record Step(KeyTree tree, Set<Key> directories, Set<Key> keys) {}
 
     /** What the tree needs of an event. */
     private record Change(TreeEntry entry, boolean isRemoval) {
@@ -46,7 +48,7 @@ public final class KeyTree {
             return new Change(TreeEntry.of(event.node()), event.action().isRemoval());
         }
 
-        String key() {
+        Key key() {
             return entry.key();
         }
 
@@ -55,11 +57,11 @@ public final class KeyTree {
         }
     }
 
-    private final TreePMap<String, Directory> directories;
+    private final TreePMap<Key, Directory> directories;
     private final int keyCount;
     private final PVector<Change> recent;
 
-    private KeyTree(TreePMap<String, Directory> directories, int keyCount, PVector<Change> recent) {
+    private KeyTree(TreePMap<Key, Directory> directories, int keyCount, PVector<Change> recent) {
         this.directories = directories;
         this.keyCount = keyCount;
         this.recent = recent;
@@ -71,39 +73,38 @@ public final class KeyTree {
     }
 
     /** The directory, if it was loaded. */
-    public Optional<Directory> directory(String key) {
+    public Optional<Directory> directory(Key key) {
         return Optional.ofNullable(directories.get(key));
     }
 
     /** The paths of all loaded directories, sorted. */
-    public Set<String> loadedDirectories() {
+    public Set<Key> loadedDirectories() {
         return directories.keySet();
     }
 
     /** The entry as its loaded parent shows it; absent for the root and for what was not loaded. */
-    public Optional<TreeEntry> entry(String key) {
-        return directory(KeyPaths.parent(key))
-                .flatMap(parent -> parent.children().find(key));
+    public Optional<TreeEntry> entry(Key key) {
+        return directory(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
     /** Those of the keys and directories that are there, sorted by path; the root always is. */
-    List<String> present(Collection<String> keys) {
-        List<String> present = new ArrayList<>(keys.size());
-        String parent = KeyPaths.ROOT;
+    List<Key> present(Collection<Key> keys) {
+        List<Key> present = new ArrayList<>(keys.size());
+        Key parent = Key.ROOT;
         Children children = childrenOf(parent);
-        for (String key : keys.stream().sorted().toList()) {
-            if (!KeyPaths.isChild(key, parent)) {
-                parent = KeyPaths.parent(key);
+        for (Key key : keys.stream().sorted().toList()) {
+            if (!key.parent().equals(parent)) {
+                parent = key.parent();
                 children = childrenOf(parent);
             }
-            if (key.equals(KeyPaths.ROOT) || children.indexOf(key) >= 0) {
+            if (key.isRoot() || children.indexOf(key) >= 0) {
                 present.add(key);
             }
         }
         return present;
     }
 
-    private Children childrenOf(String directory) {
+    private Children childrenOf(Key directory) {
         return directory(directory).map(Directory::children).orElse(Children.none());
     }
 
@@ -126,14 +127,14 @@ public final class KeyTree {
     }
 
     /** The hidden entries that are known in the directory. */
-    List<TreeEntry> hidden(String directory) {
+    List<TreeEntry> hidden(Key directory) {
         return directory(directory)
                 .map(loaded -> loaded.children().hidden(directory))
                 .orElse(List.of());
     }
 
     /** The tree after a directory was read, with what has happened to it since then. */
-    public KeyTree loaded(String key, Children listing, long etcdIndex) {
+    public KeyTree loaded(Key key, Children listing, long etcdIndex) {
         Draft draft = new Draft(directories, keyCount);
         Children children = listing;
         for (TreeEntry hidden : hidden(key)) {
@@ -153,7 +154,7 @@ public final class KeyTree {
      * @param etcdIndex the index at which it was so; what events have told since then counts more
      */
     public KeyTree reread(TreeEntry entry, long etcdIndex) {
-        String parent = KeyPaths.parent(entry.key());
+        Key parent = entry.key().parent();
         Directory directory = directories.get(parent);
         if (directory == null || isOvertaken(entry.key(), etcdIndex)) {
             return this;
@@ -169,16 +170,16 @@ public final class KeyTree {
     }
 
     /** The tree after something turned out not to be there any more, as of this index. */
-    public KeyTree missing(String key, long etcdIndex) {
+    public KeyTree missing(Key key, long etcdIndex) {
         if (isOvertaken(key, etcdIndex)) {
             return this;
         }
         Draft draft = new Draft(directories, keyCount);
         draft.forget(key);
-        Directory parent = draft.directories.get(KeyPaths.parent(key));
-        if (parent != null && !key.equals(KeyPaths.ROOT)) {
+        Directory parent = draft.directories.get(key.parent());
+        if (parent != null && !key.isRoot()) {
             draft.put(
-                    KeyPaths.parent(key),
+                    key.parent(),
                     new Directory(parent.etcdIndex(), parent.children().minus(key)));
         }
         return draft.tree(recent);
@@ -198,8 +199,8 @@ public final class KeyTree {
     public Step apply(List<Event> events) {
         Draft draft = new Draft(directories, keyCount);
         PVector<Change> remembered = recent;
-        Set<String> touched = new HashSet<>();
-        Set<String> keys = new HashSet<>();
+        Set<Key> touched = new HashSet<>();
+        Set<Key> keys = new HashSet<>();
         for (Event event : events) {
             Change change = Change.of(event);
             remembered = remembered.plus(change);
@@ -207,7 +208,7 @@ public final class KeyTree {
                 remembered = remembered.minus(0);
             }
             boolean isNews = false;
-            for (String above : KeyPaths.ancestors(change.key())) {
+            for (Key above : change.key().ancestors()) {
                 if (draft.apply(above, change)) {
                     touched.add(above);
                     isNews = true;
@@ -222,19 +223,18 @@ public final class KeyTree {
     }
 
     /** Whether an event that came after the index has told something else about the key or what is below it. */
-    private boolean isOvertaken(String key, long etcdIndex) {
+    private boolean isOvertaken(Key key, long etcdIndex) {
         return recent.stream()
                 .anyMatch(change -> change.modifiedIndex() > etcdIndex
-                        && (KeyPaths.isAtOrBelow(change.key(), key)
-                                || (change.isRemoval() && KeyPaths.isAtOrBelow(key, change.key()))));
+                        && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
     }
 
     /** A tree that is being changed. Confined to one method. */
     private static final class Draft {
-        private TreePMap<String, Directory> directories;
+        private TreePMap<Key, Directory> directories;
         private int keyCount;
 
-        Draft(TreePMap<String, Directory> directories, int keyCount) {
+        Draft(TreePMap<Key, Directory> directories, int keyCount) {
             this.directories = directories;
             this.keyCount = keyCount;
         }
@@ -243,7 +243,7 @@ public final class KeyTree {
             return new KeyTree(directories, keyCount, recent);
         }
 
-        void put(String path, Directory directory) {
+        void put(Key path, Directory directory) {
             Directory before = directories.get(path);
             keyCount += directory.children().keyCount();
             keyCount -= before == null ? 0 : before.children().keyCount();
@@ -251,28 +251,28 @@ public final class KeyTree {
         }
 
         /** Changes a directory by what the event means to its children; false if it means nothing to them. */
-        boolean apply(String path, Change change) {
+        boolean apply(Key path, Change change) {
             Directory directory = directories.get(path);
-            String key = change.key();
-            boolean isBelow = !key.equals(path) && KeyPaths.isAtOrBelow(key, path);
+            Key key = change.key();
+            boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
             if (directory == null || change.modifiedIndex() < directory.etcdIndex() || !isBelow) {
                 return false;
             }
-            int slash = key.indexOf('/', path.equals(KeyPaths.ROOT) ? 1 : path.length() + 1);
-            String child = slash < 0 ? key : key.substring(0, slash);
+            Key child = key.childOf(path);
+            boolean isDeeper = !child.equals(key);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
             boolean isNewer = present.map(entry -> entry.modifiedIndex() < change.modifiedIndex())
                     .orElse(true);
-            boolean isThereAlready = slash >= 0 && present.isPresent();
-            boolean isGoneAlready = change.isRemoval() && (slash >= 0 || present.isEmpty());
+            boolean isThereAlready = isDeeper && present.isPresent();
+            boolean isGoneAlready = change.isRemoval() && (isDeeper || present.isEmpty());
             if (isThereAlready || isGoneAlready || !isNewer) {
                 return false;
             }
             Children next;
             if (change.isRemoval()) {
                 next = children.minus(child);
-            } else if (slash < 0) {
+            } else if (!isDeeper) {
                 next = children.plus(present.map(change.entry()::withTtlOf).orElse(change.entry()));
             } else {
                 next = children.plus(TreeEntry.directory(child, change.modifiedIndex()));
@@ -291,14 +291,14 @@ public final class KeyTree {
         }
 
         /** Forgets loaded directories below the one that was just read which it does not show any more. */
-        void dropLost(String key) {
+        void dropLost(Key key) {
             Directory directory = directories.get(key);
             if (directory == null) {
                 return;
             }
-            for (String path : List.copyOf(below(key))) {
-                boolean isChild = KeyPaths.parent(path).equals(key);
-                boolean isKnown = KeyPaths.isHidden(path)
+            for (Key path : List.copyOf(below(key))) {
+                boolean isChild = path.parent().equals(key);
+                boolean isKnown = path.isHidden()
                         || directory
                                 .children()
                                 .find(path)
@@ -311,10 +311,10 @@ public final class KeyTree {
         }
 
         /** Forgets the directory and all below it. */
-        void forget(String key) {
-            List<String> lost = new ArrayList<>(below(key));
+        void forget(Key key) {
+            List<Key> lost = new ArrayList<>(below(key));
             lost.add(key);
-            for (String path : lost) {
+            for (Key path : lost) {
                 Directory directory = directories.get(path);
                 if (directory != null) {
                     keyCount -= directory.children().keyCount();
@@ -324,10 +324,11 @@ public final class KeyTree {
         }
 
         /** The loaded directories below this one. */
-        private Set<String> below(String key) {
-            String prefix = key.equals(KeyPaths.ROOT) ? KeyPaths.ROOT : key + "/";
-            String end = prefix.substring(0, prefix.length() - 1) + (char) ('/' + 1);
-            return directories.subMap(prefix, false, end, false).keySet();
+        private Set<Key> below(Key key) {
+            return directories.tailMap(Key.of(key.prefix(), key.separator()), true).keySet().stream()
+                    .takeWhile(path -> path.bytes().startsWith(key.prefix()))
+                    .filter(path -> !path.equals(key))
+                    .collect(Collectors.toSet());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.keys;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -32,16 +33,16 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private final KeyTreeViewModel model;
     private final InstantSource clock;
     private final LinesPane list;
-    private final Map<String, Long> flashing = new HashMap<>();
+    private final Map<Key, Long> flashing = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
     private final Ticking flashes = new Ticking(FLASH_TICK, this::endFlashes);
 
-    private Consumer<String> opener = _ -> {};
+    private Consumer<Key> opener = _ -> {};
     private Optional<TreeDrag> drag = Optional.empty();
-    private Optional<String> dropTarget = Optional.empty();
-    private Set<String> drafts = Set.of();
-    private Set<String> bookmarks = Set.of();
-    private Set<String> watched = Set.of();
+    private Optional<Key> dropTarget = Optional.empty();
+    private Set<Key> drafts = Set.of();
+    private Set<Key> bookmarks = Set.of();
+    private Set<Key> watched = Set.of();
 
     /** Shows the model. */
     public KeyTreeView(KeyTreeViewModel model, Texts texts, InstantSource clock) {
@@ -70,7 +71,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     }
 
     /** Marks the keys into which something is typed and not saved. */
-    public void setDrafts(ObservableValue<Set<String>> keys) {
+    public void setDrafts(ObservableValue<Set<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             drafts = now;
             list.refresh();
@@ -78,7 +79,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     }
 
     /** Marks the keys and directories that a person comes back to. */
-    public void setBookmarks(ObservableValue<List<String>> keys) {
+    public void setBookmarks(ObservableValue<List<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             bookmarks = Set.copyOf(now);
             list.refresh();
@@ -86,7 +87,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     }
 
     /** Marks the keys and directories of which a person is told when somebody else changes them. */
-    public void setWatched(ObservableValue<List<String>> keys) {
+    public void setWatched(ObservableValue<List<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             watched = Set.copyOf(now);
             list.refresh();
@@ -104,7 +105,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     }
 
     /** Told the key that is opened by a double click or Enter. */
-    public void setOpener(Consumer<String> opener) {
+    public void setOpener(Consumer<Key> opener) {
         this.opener = opener;
     }
 
@@ -118,24 +119,24 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    private void openKey(String key) {
+    private void openKey(Key key) {
         opener.accept(key);
     }
 
-    private void markTarget(Optional<String> directory) {
+    private void markTarget(Optional<Key> directory) {
         if (!directory.equals(dropTarget)) {
             dropTarget = directory;
             list.refresh();
         }
     }
 
-    private void flash(Set<String> keys) {
+    private void flash(Set<Key> keys) {
         if (keys.isEmpty() || Platform.getPreferences().isReducedMotion()) {
             return;
         }
         long end = clock.millis() + FLASH_MILLIS;
         for (KeyCell cell : list.cells()) {
-            cell.line().map(TreeLine::id).filter(keys::contains).ifPresent(id -> {
+            cell.line().map(TreeLine::key).filter(keys::contains).ifPresent(id -> {
                 flashing.put(id, end);
                 flashes.play();
                 cell.refresh();
@@ -161,7 +162,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     /** What the lines ask for. */
     private final class Cells implements KeyCell.Host {
         @Override
-        public void toggle(String directory) {
+        public void toggle(Key directory) {
             if (model.isShownOpen(directory)) {
                 model.close(directory);
             } else {
@@ -170,7 +171,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
 
         @Override
-        public void stepTo(String id) {
+        public void stepTo(LineId id) {
             list.requestFocus();
             model.choose(id, KeyTreeViewModel.Choice.ONLY);
         }
@@ -178,7 +179,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public void pressed(TreeLine line, MouseEvent press) {
             list.requestFocus();
-            boolean isChosen = model.selectionProperty().get().contains(line.id());
+            boolean isChosen = line.isNode() && model.selectionProperty().get().contains(line.key());
             if (press.isShiftDown()) {
                 model.choose(line.id(), KeyTreeViewModel.Choice.EXTEND);
             } else if (press.isShortcutDown()) {
@@ -201,49 +202,49 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
             if (!line.isNode()) {
                 model.retry(line.row());
             } else if (click.getClickCount() == 2 && line.state() != TreeLine.State.LEAF) {
-                toggle(line.id());
+                toggle(line.key());
             } else if (click.getClickCount() == 2) {
-                openKey(line.id());
+                openKey(line.key());
             }
         }
 
         @Override
-        public void cancel(String directory) {
+        public void cancel(Key directory) {
             model.cancel(directory);
         }
 
         @Override
-        public boolean isBookmark(String id) {
+        public boolean isBookmark(Key id) {
             return bookmarks.contains(id);
         }
 
         @Override
-        public boolean isWatched(String id) {
+        public boolean isWatched(Key id) {
             return watched.contains(id);
         }
 
         @Override
-        public boolean hasDraft(String id) {
+        public boolean hasDraft(Key id) {
             return drafts.contains(id);
         }
 
         @Override
-        public boolean isFlashing(String id) {
+        public boolean isFlashing(Key id) {
             return flashing.containsKey(id);
         }
 
         @Override
-        public boolean isChosen(String id) {
+        public boolean isChosen(Key id) {
             return model.selectionProperty().get().contains(id);
         }
 
         @Override
-        public boolean isCursor(String id) {
+        public boolean isCursor(LineId id) {
             return model.selectionProperty().get().cursor().filter(id::equals).isPresent();
         }
 
         @Override
-        public boolean isDropTarget(String id) {
+        public boolean isDropTarget(Key id) {
             return dropTarget.filter(id::equals).isPresent();
         }
 

@@ -6,6 +6,7 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class KeyTreeViewModel {
     /** Told which directories have other children now and which keys in them have just changed. */
     public interface Listener {
         /** The children of these directories may be others now. */
-        void changed(Set<String> directories, Set<String> keys);
+        void changed(Set<Key> directories, Set<Key> keys);
     }
 
     /** How choosing a line changes what was chosen before. */
@@ -46,7 +47,7 @@ public final class KeyTreeViewModel {
     /** With more matches the directories that lead to them are not opened by themselves. */
     static final int MOST_OPENED_MATCHES = 1000;
 
-    private final String top;
+    private final Key top;
     private final Function<Problem, String> sentences;
     private final DirectoryLoads loads;
     private final Rereads rereads;
@@ -62,7 +63,7 @@ public final class KeyTreeViewModel {
 
     /** A tree of all keys. */
     KeyTreeViewModel(KeyAccess access, Background background, Function<Problem, String> sentences) {
-        this(KeyPaths.ROOT, access, background, sentences);
+        this(Key.ROOT, access, background, sentences);
     }
 
     /**
@@ -71,7 +72,7 @@ public final class KeyTreeViewModel {
      * @param top the directory that it shows with all below
      * @param sentences says a problem in words
      */
-    public KeyTreeViewModel(String top, KeyAccess access, Background background, Function<Problem, String> sentences) {
+    public KeyTreeViewModel(Key top, KeyAccess access, Background background, Function<Problem, String> sentences) {
         this.top = top;
         this.sentences = sentences;
         loads = new DirectoryLoads(access, background, _ -> showLines(), this::loaded);
@@ -82,7 +83,7 @@ public final class KeyTreeViewModel {
     }
 
     /** The directory that is shown with all below it. */
-    public String top() {
+    public Key top() {
         return top;
     }
 
@@ -97,7 +98,7 @@ public final class KeyTreeViewModel {
     }
 
     /** The path that is shown beside the tree: the one that was chosen last. */
-    public ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
+    public ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
         return choosing.selectedProperty();
     }
 
@@ -107,7 +108,7 @@ public final class KeyTreeViewModel {
     }
 
     /** The chosen keys and directories that are there, sorted by path. */
-    public List<String> selectedKeys() {
+    public List<Key> selectedKeys() {
         return tree.get().present(choosing.selectionProperty().get().keys());
     }
 
@@ -128,13 +129,13 @@ public final class KeyTreeViewModel {
     }
 
     /** Whether there is a directory of this name, as far as is known. */
-    public boolean isDirectory(String path) {
+    public boolean isDirectory(Key path) {
         return path.equals(top)
                 || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
 
     /** The directory of this path as the tree knows it; absent when there is none, or it is not known yet. */
-    public Optional<KeyNode> knownDirectory(String path) {
+    public Optional<KeyNode> knownDirectory(Key path) {
         Optional<TreeEntry> entry = path.equals(top)
                 ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
                 : tree.get().entry(path);
@@ -142,12 +143,12 @@ public final class KeyTreeViewModel {
     }
 
     /** Chooses a path. */
-    public void select(Optional<String> key) {
+    public void select(Optional<Key> key) {
         choosing.select(key);
     }
 
     /** Chooses a visible line, or just stands on it when it is a remark. */
-    public void choose(String id, Choice how) {
+    public void choose(LineId id, Choice how) {
         choosing.choose(id, how, lines.get());
     }
 
@@ -157,21 +158,22 @@ public final class KeyTreeViewModel {
     }
 
     /** Chooses a path and opens all directories above it; what is hidden on the way is known from now on. */
-    public void reveal(String key) {
-        Stream.concat(KeyPaths.ancestors(key, top).stream(), Stream.of(key))
-                .filter(KeyPaths::isHidden)
-                .forEach(rereads::know);
-        KeyPaths.ancestors(key, top).forEach(this::open);
+    public void reveal(Key key) {
+        List<Key> above = key.ancestors().stream()
+                .filter(directory -> directory.isAtOrBelow(top))
+                .toList();
+        Stream.concat(above.stream(), Stream.of(key)).filter(Key::isHidden).forEach(rereads::know);
+        above.forEach(this::open);
         select(Optional.of(key));
     }
 
     /** Whether the directory is open. */
-    public boolean isOpen(String directory) {
+    public boolean isOpen(Key directory) {
         return expanded.isOpen(directory);
     }
 
     /** Whether the children of the directory are visible: it is open, or the filter has opened it. */
-    boolean isShownOpen(String directory) {
+    boolean isShownOpen(Key directory) {
         return expanded.isShownOpen(directory);
     }
 
@@ -185,7 +187,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Opens a directory; it is read if it was not before. */
-    public void open(String directory) {
+    public void open(Key directory) {
         boolean isNew = expanded.open(directory);
         ensureLoaded(directory);
         if (isNew) {
@@ -194,16 +196,16 @@ public final class KeyTreeViewModel {
     }
 
     /** Opens all directories below this one, and itself, that were loaded. */
-    public void openLoaded(String directory) {
+    public void openLoaded(Key directory) {
         open(directory);
         tree.get().loadedDirectories().stream()
-                .filter(path -> KeyPaths.isAtOrBelow(path, directory))
+                .filter(path -> path.isAtOrBelow(directory))
                 .forEach(expanded::open);
         showLines();
     }
 
     /** Reads a directory if it was not read before, without opening it. */
-    public void ensureLoaded(String directory) {
+    public void ensureLoaded(Key directory) {
         boolean isKnown = tree.get().directory(directory).isPresent()
                 || loads.progress(directory).isPresent();
         if (!isKnown) {
@@ -212,7 +214,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Closes a directory; it stays loaded and is kept up to date. */
-    public void close(String directory) {
+    public void close(Key directory) {
         if (expanded.close(directory)) {
             choosing.closed(directory);
             showLines();
@@ -220,14 +222,14 @@ public final class KeyTreeViewModel {
     }
 
     /** Closes all directories below this one, and itself. */
-    public void closeAll(String directory) {
+    public void closeAll(Key directory) {
         close(directory);
         expanded.closeBelow(directory);
         showLines();
     }
 
     /** Gives up the reading of a directory; false if there was none. */
-    public boolean cancel(String directory) {
+    public boolean cancel(Key directory) {
         if (!loads.cancel(directory)) {
             return false;
         }
@@ -239,7 +241,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Reads one directory again. */
-    public void reload(String directory) {
+    public void reload(Key directory) {
         contents.forgetRemark(directory);
         loads.soon(directory);
         changed(Set.of(directory), Set.of());
@@ -247,7 +249,7 @@ public final class KeyTreeViewModel {
 
     /** Reads everything again that is loaded. */
     public void reloadAll() {
-        Set<String> directories = new HashSet<>(contents.remarked());
+        Set<Key> directories = new HashSet<>(contents.remarked());
         directories.addAll(tree.get().loadedDirectories());
         directories.add(top);
         contents.forgetRemarks();
@@ -301,17 +303,17 @@ public final class KeyTreeViewModel {
                 rereads.know(entry.key());
             }
         }
-        closeGone(KeyPaths.parent(entry.key()));
-        changed(Set.of(KeyPaths.parent(entry.key())), Set.of(entry.key()));
+        closeGone(entry.key().parent());
+        changed(Set.of(entry.key().parent()), Set.of(entry.key()));
     }
 
     /** The children of a directory that are shown. */
-    Optional<Children> shown(String directory) {
+    Optional<Children> shown(Key directory) {
         return contents.shown(directory);
     }
 
-    private void closeGone(String directory) {
-        if (!KeyPaths.isAtOrBelow(directory, top)) {
+    private void closeGone(Key directory) {
+        if (!directory.isAtOrBelow(top)) {
             return;
         }
         expanded.closeGone(
@@ -319,7 +321,7 @@ public final class KeyTreeViewModel {
                 tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()));
     }
 
-    private void loaded(String directory, DirectoryLoads.Loaded loaded) {
+    private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
         contents.forgetRemark(directory);
         switch (loaded.result()) {
             case ReadResult.Found _
@@ -339,12 +341,12 @@ public final class KeyTreeViewModel {
                 }
             }
         }
-        Set<String> touched = new HashSet<>(Set.of(directory));
-        touched.add(KeyPaths.parent(directory));
+        Set<Key> touched = new HashSet<>(Set.of(directory));
+        touched.add(directory.parent());
         changed(touched, Set.of());
     }
 
-    private void reread(String key, ReadResult result) {
+    private void reread(Key key, ReadResult result) {
         KeyTree before = tree.get();
         switch (result) {
             case ReadResult.Found found -> tree.set(before.reread(TreeEntry.of(found.node()), found.etcdIndex()));
@@ -352,7 +354,7 @@ public final class KeyTreeViewModel {
             case ReadResult.Failed _ -> {}
         }
         if (!before.entry(key).equals(tree.get().entry(key))) {
-            changed(Set.of(KeyPaths.parent(key)), Set.of());
+            changed(Set.of(key.parent()), Set.of());
         }
     }
 
@@ -366,7 +368,7 @@ public final class KeyTreeViewModel {
         showLines();
     }
 
-    private void changed(Set<String> directories, Set<String> keys) {
+    private void changed(Set<Key> directories, Set<Key> keys) {
         filtering.treeChanged();
         showLines();
         List.copyOf(listeners).forEach(listener -> listener.changed(directories, keys));

@@ -19,7 +19,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
     private Optional<ContextMenu> menu = Optional.empty();
 
     /** A line that shall come into sight as soon as it is there and the size is known. */
-    private Optional<String> awaited = Optional.empty();
+    private Optional<LineId> awaited = Optional.empty();
 
     LinesPane(Supplier<KeyCell> cellFactory) {
         this.cellFactory = cellFactory;
@@ -46,7 +46,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
     }
 
     /** Keeps the line on which the keyboard stands in sight, from when it is there. */
-    void follow(Optional<String> cursor) {
+    void follow(Optional<LineId> cursor) {
         awaited = cursor;
         refresh();
         layout();

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -9,43 +10,42 @@ import java.util.TreeSet;
 /** The directories that are open, by the directory that holds them. Confined to the FX thread. */
 final class OpenDirectories {
 
-    private final Map<String, TreeSet<String>> byParent = new HashMap<>();
+    private final Map<Key, TreeSet<Key>> byParent = new HashMap<>();
     private boolean isRootOpen;
 
-    boolean add(String directory) {
-        if (directory.equals(KeyPaths.ROOT)) {
+    boolean add(Key directory) {
+        if (directory.isRoot()) {
             boolean isNew = !isRootOpen;
             isRootOpen = true;
             return isNew;
         }
-        return byParent.computeIfAbsent(KeyPaths.parent(directory), _ -> new TreeSet<>())
+        return byParent.computeIfAbsent(directory.parent(), _ -> new TreeSet<>())
                 .add(directory);
     }
 
-    boolean remove(String directory) {
-        if (directory.equals(KeyPaths.ROOT)) {
+    boolean remove(Key directory) {
+        if (directory.isRoot()) {
             boolean was = isRootOpen;
             isRootOpen = false;
             return was;
         }
-        TreeSet<String> siblings = byParent.get(KeyPaths.parent(directory));
+        TreeSet<Key> siblings = byParent.get(directory.parent());
         boolean was = siblings != null && siblings.remove(directory);
         if (siblings != null && siblings.isEmpty()) {
-            byParent.remove(KeyPaths.parent(directory));
+            byParent.remove(directory.parent());
         }
         return was;
     }
 
-    boolean contains(String directory) {
-        return directory.equals(KeyPaths.ROOT)
+    boolean contains(Key directory) {
+        return directory.isRoot()
                 ? isRootOpen
-                : byParent.getOrDefault(KeyPaths.parent(directory), new TreeSet<>())
-                        .contains(directory);
+                : byParent.getOrDefault(directory.parent(), new TreeSet<>()).contains(directory);
     }
 
     /** Those that are children of this one, sorted. */
-    Collection<String> in(String directory) {
-        TreeSet<String> children = byParent.get(directory);
+    Collection<Key> in(Key directory) {
+        TreeSet<Key> children = byParent.get(directory);
         return children == null ? List.of() : children;
     }
 

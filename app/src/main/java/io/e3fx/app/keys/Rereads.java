@@ -3,6 +3,7 @@ package io.e3fx.app.keys;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,11 +49,11 @@ final class Rereads {
     private final KeyAccess access;
     private final Background background;
     private final Supplier<KeyTree> tree;
-    private final BiConsumer<String, ReadResult> done;
-    private final Consumer<String> readDirectory;
-    private final Set<String> hidden = new LinkedHashSet<>();
-    private final Set<String> running = new HashSet<>();
-    private final Map<String, Instant> nextTimes = new HashMap<>();
+    private final BiConsumer<Key, ReadResult> done;
+    private final Consumer<Key> readDirectory;
+    private final Set<Key> hidden = new LinkedHashSet<>();
+    private final Set<Key> running = new HashSet<>();
+    private final Map<Key, Instant> nextTimes = new HashMap<>();
     private final UnknownTtls unknownTtls = new UnknownTtls();
     private Instant nextHidden = Instant.MIN;
 
@@ -66,8 +67,8 @@ final class Rereads {
             KeyAccess access,
             Background background,
             Supplier<KeyTree> tree,
-            BiConsumer<String, ReadResult> done,
-            Consumer<String> readDirectory) {
+            BiConsumer<Key, ReadResult> done,
+            Consumer<Key> readDirectory) {
         this.access = access;
         this.background = background;
         this.tree = tree;
@@ -76,7 +77,7 @@ final class Rereads {
     }
 
     /** From now on the hidden key is known; the oldest one is no longer looked after when there are too many. */
-    void know(String key) {
+    void know(Key key) {
         if (hidden.add(key) && hidden.size() > MOST_HIDDEN) {
             hidden.remove(hidden.iterator().next());
         }
@@ -84,16 +85,16 @@ final class Rereads {
     }
 
     /** A directory was read: its listing says nothing of hidden keys. */
-    void directoryLoaded(String directory) {
-        for (String key : List.copyOf(hidden)) {
-            if (KeyPaths.parent(key).equals(directory)) {
+    void directoryLoaded(Key directory) {
+        for (Key key : List.copyOf(hidden)) {
+            if (key.parent().equals(directory)) {
                 read(key);
             }
         }
     }
 
     /** An event has changed this key. */
-    void changed(String key) {
+    void changed(Key key) {
         if (tree.get().entry(key).filter(TreeEntry::hasUnknownTtl).isPresent()) {
             unknownTtls.add(key);
         } else {
@@ -114,12 +115,12 @@ final class Rereads {
     }
 
     private void readHidden() {
-        for (String directory : tree.get().loadedDirectories()) {
+        for (Key directory : tree.get().loadedDirectories()) {
             int size = tree.get()
                     .directory(directory)
                     .map(loaded -> loaded.children().size())
                     .orElse(0);
-            if (KeyPaths.isInHidden(directory) && size <= LARGEST_HIDDEN) {
+            if (directory.isInHidden() && size <= LARGEST_HIDDEN) {
                 readDirectory.accept(directory);
             }
         }
@@ -127,9 +128,9 @@ final class Rereads {
     }
 
     private void readOverdue(Instant now) {
-        Map<String, Set<String>> due = new HashMap<>();
+        Map<Key, Set<Key>> due = new HashMap<>();
         for (TreeEntry entry : tree.get().expired(now.minus(GRACE).toEpochMilli(), MOST_OVERDUE)) {
-            due.computeIfAbsent(KeyPaths.parent(entry.key()), _ -> new LinkedHashSet<>())
+            due.computeIfAbsent(entry.key().parent(), _ -> new LinkedHashSet<>())
                     .add(entry.key());
         }
         nextTimes.values().removeIf(time -> !time.isAfter(now));
@@ -140,7 +141,7 @@ final class Rereads {
                 }
                 return;
             }
-            for (String key : keys) {
+            for (Key key : keys) {
                 if (running.size() < MOST_AT_ONCE && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
                     read(key);
                 }
@@ -149,12 +150,12 @@ final class Rereads {
     }
 
     /** Whether its time is another one by now: when that runs out it is asked for without waiting. */
-    private boolean isRenewed(String key, ReadResult result) {
+    private boolean isRenewed(Key key, ReadResult result) {
         return result instanceof ReadResult.Found(KeyNode node, long _)
                 && !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration));
     }
 
-    private void read(String key) {
+    private void read(Key key) {
         if (!running.add(key)) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param keys the chosen keys and directories
  * @param leftOut how many were to be chosen too, but are not because they would have been too many
  */
-public record Selection(Optional<String> cursor, Optional<String> anchor, Set<String> keys, int leftOut) {
+public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int leftOut) {
 
     /** As many as a plan takes, and chosen without a stall: with more it is their directory that is meant. */
     static final int MOST_KEYS = 10_000;
@@ -28,38 +29,38 @@ public record Selection(Optional<String> cursor, Optional<String> anchor, Set<St
     }
 
     /** This alone. */
-    static Selection only(String key) {
-        return new Selection(Optional.of(key), Optional.of(key), Set.of(key), 0);
+    static Selection only(Key key) {
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0);
     }
 
     /** The same with the cursor elsewhere. */
-    Selection withCursor(String id) {
+    Selection withCursor(LineId id) {
         return new Selection(Optional.of(id), anchor, keys, leftOut);
     }
 
     /** With this key if it was not chosen, else without it. */
-    Selection toggled(String key) {
-        Set<String> next = new HashSet<>(keys);
+    Selection toggled(Key key) {
+        Set<Key> next = new HashSet<>(keys);
         boolean isFull = !next.remove(key) && next.size() == MOST_KEYS;
         if (!isFull && !keys.contains(key)) {
             next.add(key);
         }
-        return new Selection(Optional.of(key), Optional.of(key), next, isFull ? 1 : 0);
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), next, isFull ? 1 : 0);
     }
 
     /** All from the anchor to this line. */
-    Selection extendedTo(String id, TreeLines lines) {
+    Selection extendedTo(LineId id, TreeLines lines) {
         int end = lines.indexOf(id);
         int start = anchor.map(lines::indexOf).orElse(-1);
         if (end < 0) {
             return this;
         }
         if (start < 0) {
-            return TreeRow.isRemark(id) ? withCursor(id) : only(id);
+            return id.isRemark() ? withCursor(id) : only(id.key());
         }
         int step = start <= end ? 1 : -1;
         int place = start;
-        Set<String> next = new HashSet<>();
+        Set<Key> next = new HashSet<>();
         while (place != end + step && next.size() < MOST_KEYS) {
             lines.keyAt(place).ifPresent(next::add);
             place += step;
@@ -70,7 +71,7 @@ public record Selection(Optional<String> cursor, Optional<String> anchor, Set<St
     /** All in this directory; the cursor stays. */
     Selection allOf(Children children) {
         int count = Math.min(children.size(), MOST_KEYS);
-        Set<String> next = HashSet.newHashSet(count);
+        Set<Key> next = HashSet.newHashSet(count);
         for (int place = 0; place < count; place++) {
             next.add(children.get(place).key());
         }
@@ -78,7 +79,7 @@ public record Selection(Optional<String> cursor, Optional<String> anchor, Set<St
     }
 
     /** Whether the key is chosen. */
-    public boolean contains(String key) {
+    public boolean contains(Key key) {
         return keys.contains(key);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -39,7 +40,7 @@ final class SortedEntries {
             this.soonestMillis = soonest;
         }
 
-        int find(String key) {
+        int find(Key key) {
             int low = 0;
             int high = entries.length - 1;
             while (low <= high) {
@@ -104,13 +105,13 @@ final class SortedEntries {
         return pieces[piece].entries[place - starts[piece]];
     }
 
-    Optional<TreeEntry> find(String key) {
+    Optional<TreeEntry> find(Key key) {
         int place = indexOf(key);
         return place < 0 ? Optional.empty() : Optional.of(get(place));
     }
 
     /** The place of the key; of one that is not there minus the place where it would be, minus 1. */
-    int indexOf(String key) {
+    int indexOf(Key key) {
         if (pieces.length == 0) {
             return -1;
         }
@@ -146,7 +147,7 @@ final class SortedEntries {
                 new Piece(Arrays.copyOfRange(after, middle, after.length)));
     }
 
-    SortedEntries minus(String key) {
+    SortedEntries minus(Key key) {
         int place = pieces.length == 0 ? -1 : pieces[pieceFor(key)].find(key);
         if (place < 0) {
             return this;
@@ -181,7 +182,7 @@ final class SortedEntries {
     }
 
     /** The entries from this key on, as long as they fit. */
-    void forEachWhile(String from, Predicate<TreeEntry> fits, Consumer<? super TreeEntry> action) {
+    void forEachWhile(Key from, Predicate<TreeEntry> fits, Consumer<? super TreeEntry> action) {
         int first = indexOf(from);
         int place = first < 0 ? -first - 1 : first;
         while (place < size() && fits.test(get(place))) {
@@ -213,7 +214,7 @@ final class SortedEntries {
     }
 
     /** The piece that holds the key or would. */
-    private int pieceFor(String key) {
+    private int pieceFor(Key key) {
         int low = 0;
         int high = pieces.length - 1;
         while (low < high) {

@@ -1,9 +1,9 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -38,8 +38,8 @@ public final class TreeClipboard {
 
     /** Pastes into the directory where the tree stands; what was cut is pasted once. */
     public void paste() {
-        String chosen = model.selectedProperty().get().orElse(KeyPaths.ROOT);
-        String directory = model.isDirectory(chosen) ? chosen : KeyPaths.parent(chosen);
+        Key chosen = model.selectedProperty().get().orElse(Key.ROOT);
+        Key directory = model.isDirectory(chosen) ? chosen : chosen.parent();
         held.ifPresent(keys -> {
             if (keys.kind() == TreeDrops.Kind.MOVE) {
                 held = Optional.empty();
@@ -50,18 +50,18 @@ public final class TreeClipboard {
 
     /** Puts the names of what is chosen on the system's clipboard. */
     public void copyNames() {
-        put(model.selectedKeys(), key -> KeyNames.seen(KeyPaths.name(key)));
+        put(model.selectedKeys(), key -> Key.of(key.name(), key.separator()).text());
     }
 
     private void take(TreeDrops.Kind kind) {
         ClipboardKeys next = new ClipboardKeys(model.selectedKeys(), kind);
         if (!next.keys().isEmpty()) {
             held = Optional.of(next);
-            put(next.keys(), KeyNames::text);
+            put(next.keys(), Key::text);
         }
     }
 
-    private static void put(List<String> keys, UnaryOperator<String> text) {
+    private static void put(List<Key> keys, Function<Key, String> text) {
         ClipboardContent content = new ClipboardContent();
         content.putString(keys.stream().map(text).collect(Collectors.joining("\n")));
         Clipboard.getSystemClipboard().setContent(content);

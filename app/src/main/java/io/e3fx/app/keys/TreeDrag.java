@@ -1,6 +1,6 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,16 +38,16 @@ final class TreeDrag {
     private final KeyTreeViewModel model;
     private final TreeDrops drops;
     private final DoubleFunction<TreeLine> lineAt;
-    private final Consumer<Optional<String>> mark;
+    private final Consumer<Optional<Key>> mark;
     private final PauseTransition patience = new PauseTransition(PATIENCE);
     private final PauseTransition spring = new PauseTransition(SPRING);
     private final Timeline scrolling;
-    private Optional<List<String>> dragged = Optional.empty();
+    private Optional<List<Key>> dragged = Optional.empty();
     private TreeDrops.Kind kind = TreeDrops.Kind.MOVE;
-    private Optional<String> pressed = Optional.empty();
+    private Optional<Key> pressed = Optional.empty();
     private boolean isPrimary;
     private boolean isPrepared;
-    private Optional<String> over = Optional.empty();
+    private Optional<Key> over = Optional.empty();
     private double step;
 
     /**
@@ -61,7 +61,7 @@ final class TreeDrag {
             KeyTreeViewModel model,
             TreeDrops drops,
             DoubleFunction<TreeLine> lineAt,
-            Consumer<Optional<String>> mark,
+            Consumer<Optional<Key>> mark,
             Consumer<Double> scroll) {
         this.model = model;
         this.drops = drops;
@@ -75,7 +75,7 @@ final class TreeDrag {
     void install(Region list) {
         list.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
             TreeLine line = lineAt.apply(press.getY());
-            pressed = line.isNode() ? Optional.of(line.id()) : Optional.empty();
+            pressed = line.isNode() ? Optional.of(line.key()) : Optional.empty();
             isPrimary = press.getButton() == MouseButton.PRIMARY;
             isPrepared = false;
         });
@@ -96,12 +96,12 @@ final class TreeDrag {
     }
 
     /** Takes these up, as a drag does. */
-    void take(List<String> keys) {
+    void take(List<Key> keys) {
         dragged = Optional.of(keys);
     }
 
     /** Where what is dragged would land on the line. */
-    Optional<String> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
+    Optional<Key> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         if (dragged.isPresent()) {
             return new ClipboardKeys(dragged.get(), kind).target(line);
         }
@@ -110,8 +110,8 @@ final class TreeDrag {
 
     /** Lets what is dragged go on the line; false if it can not be there. */
     boolean drop(TreeLine line, List<File> files, TreeDrops.Kind kind) {
-        Optional<String> directory = target(line, files, kind);
-        Optional<List<String>> keys = dragged;
+        Optional<Key> directory = target(line, files, kind);
+        Optional<List<Key>> keys = dragged;
         dragged = Optional.empty();
         directory.ifPresent(to -> {
             if (keys.isPresent()) {
@@ -131,7 +131,7 @@ final class TreeDrag {
         if (!move.isDragDetect() || !isPrimary) {
             return;
         }
-        List<String> keys = wanted();
+        List<Key> keys = wanted();
         if (!isPrepared && !keys.isEmpty()) {
             isPrepared = true;
             drops.prepareFiles(keys);
@@ -143,20 +143,20 @@ final class TreeDrag {
     }
 
     /** With control held, the press that begins the drag has taken its own line out of the selection. */
-    private List<String> wanted() {
+    private List<Key> wanted() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
-                .filter(key -> !key.equals(KeyPaths.ROOT))
+                .filter(key -> !key.isRoot())
                 .distinct()
                 .toList();
     }
 
     private void begin(Region list, MouseEvent drag) {
-        List<String> keys = wanted();
+        List<Key> keys = wanted();
         if (keys.isEmpty() || !drag.isPrimaryButtonDown()) {
             return;
         }
         ClipboardContent content = new ClipboardContent();
-        content.putString(keys.stream().map(KeyNames::text).collect(Collectors.joining("\n")));
+        content.putString(keys.stream().map(Key::text).collect(Collectors.joining("\n")));
         List<Path> files = drops.preparedFiles(keys);
         if (!files.isEmpty()) {
             content.putFiles(files.stream().map(Path::toFile).toList());
@@ -169,18 +169,18 @@ final class TreeDrag {
 
     private void over(Region list, DragEvent drag) {
         TreeLine line = lineAt.apply(drag.getY());
-        Optional<String> target = target(line, drag.getDragboard().getFiles(), kind);
+        Optional<Key> target = target(line, drag.getDragboard().getFiles(), kind);
         if (target.isPresent()) {
             boolean isMove = dragged.isPresent() && kind == TreeDrops.Kind.MOVE;
             drag.acceptTransferModes(isMove ? TransferMode.MOVE : TransferMode.COPY);
         }
         mark.accept(target);
-        springOver(line.state() == TreeLine.State.CLOSED ? Optional.of(line.id()) : Optional.empty());
+        springOver(line.state() == TreeLine.State.CLOSED ? Optional.of(line.key()) : Optional.empty());
         scrollNear(drag.getY(), list.getHeight());
         drag.consume();
     }
 
-    private void springOver(Optional<String> directory) {
+    private void springOver(Optional<Key> directory) {
         if (!directory.equals(over)) {
             over = directory;
             spring.stop();

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,17 +14,17 @@ public interface TreeDrops {
     }
 
     /** Moves or copies keys and directories into a directory. */
-    void transfer(List<String> keys, String directory, Kind kind);
+    void transfer(List<Key> keys, Key directory, Kind kind);
 
     /** Makes keys of files in a directory. */
-    void files(List<Path> files, String directory);
+    void files(List<Path> files, Key directory);
 
     /** Begins to make files of these, in case they are dragged out of the window. */
-    void prepareFiles(List<String> keys);
+    void prepareFiles(List<Key> keys);
 
     /** Whether files are being made; it ends by itself. */
     boolean isPreparingFiles();
 
     /** The files of these if they are ready, else none. */
-    List<Path> preparedFiles(List<String> keys);
+    List<Path> preparedFiles(List<Key> keys);
 }

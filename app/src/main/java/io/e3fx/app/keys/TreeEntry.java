@@ -1,6 +1,8 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.formats.ByteKind;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.Optional;
  * @param createdIndex the index at which it was made
  */
 public record TreeEntry(
-        String key,
+        Key key,
         boolean isDirectory,
         String glance,
         Optional<Instant> expiration,
@@ -43,7 +45,7 @@ public record TreeEntry(
     }
 
     /** A directory of which nothing is known but that it is there. */
-    static TreeEntry directory(String key, long createdIndex) {
+    static TreeEntry directory(Key key, long createdIndex) {
         return new TreeEntry(key, true, "", Optional.empty(), 0, createdIndex, createdIndex);
     }
 
@@ -73,22 +75,23 @@ public record TreeEntry(
         return createdIndex > 0;
     }
 
-    /** The part of the key behind its last slash; empty for the root. */
+    /** How its row names it. */
     public String name() {
-        return KeyPaths.name(key);
+        return key.label();
     }
 
     /** Whether listings leave it out. */
     public boolean isHidden() {
-        return KeyPaths.isHidden(key);
+        return key.isHidden();
     }
 
-    /** One line: every run of white space is one blank. Of bytes that are no text there is nothing to see. */
+    /** The start of a value in one line; empty for binary data. */
+    public static String glance(Bytes value) {
+        return ByteKind.of(value) == ByteKind.TEXT ? glance(value.text()) : "";
+    }
+
+    /** The start of a text in one line, with each run of whitespace as one space. */
     public static String glance(String value) {
-        String start = value.substring(0, Math.min(value.length(), GLANCE_CHARACTERS));
-        if (ByteKind.of(start) != ByteKind.TEXT) {
-            return "";
-        }
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

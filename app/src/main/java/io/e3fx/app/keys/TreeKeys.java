@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import javafx.scene.input.KeyEvent;
@@ -9,7 +10,7 @@ final class TreeKeys {
 
     private final KeyTreeViewModel model;
     private final IntSupplier page;
-    private final Consumer<String> open;
+    private final Consumer<Key> open;
 
     /** Where the cursor was when its line was there last. */
     private int lastPlace;
@@ -20,7 +21,7 @@ final class TreeKeys {
      * @param page how many lines are in sight
      * @param open opens a key
      */
-    TreeKeys(KeyTreeViewModel model, IntSupplier page, Consumer<String> open) {
+    TreeKeys(KeyTreeViewModel model, IntSupplier page, Consumer<Key> open) {
         this.model = model;
         this.page = page;
         this.open = open;
@@ -80,18 +81,18 @@ final class TreeKeys {
 
     private boolean left(TreeLine line, KeyEvent press) {
         if (line.state() == TreeLine.State.OPEN) {
-            model.close(line.id());
+            model.close(line.key());
             return true;
         }
-        String above = line.isNode() ? KeyPaths.parent(line.id()) : line.row().path();
-        return go(Math.max(0, model.linesProperty().get().indexOf(above)), press);
+        Key above = line.isNode() ? line.key().parent() : line.key();
+        return go(Math.max(0, model.linesProperty().get().indexOf(LineId.of(above))), press);
     }
 
     private boolean right(int place, KeyEvent press) {
         return switch (line(place).state()) {
             case LEAF -> true;
             case CLOSED -> {
-                model.open(line(place).id());
+                model.open(line(place).key());
                 yield true;
             }
             case OPEN -> go(place + 1, press);
@@ -103,9 +104,9 @@ final class TreeKeys {
             model.retry(line.row());
         } else {
             switch (line.state()) {
-                case LEAF -> open.accept(line.id());
-                case CLOSED -> model.open(line.id());
-                case OPEN -> model.close(line.id());
+                case LEAF -> open.accept(line.key());
+                case CLOSED -> model.open(line.key());
+                case OPEN -> model.close(line.key());
             }
         }
         return true;

@@ -1,5 +1,7 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
+
 /**
  * One visible line of the tree. Immutable.
  *
@@ -16,8 +18,13 @@ public record TreeLine(TreeRow row, int depth, State state) {
     }
 
     /** What stays the same while the content changes. */
-    public String id() {
+    public LineId id() {
         return row.id();
+    }
+
+    /** The key or directory, or the directory that a remark is about. */
+    public Key key() {
+        return row.path();
     }
 
     /** Whether it stands for a key or directory. */

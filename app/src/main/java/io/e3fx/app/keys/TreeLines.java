@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,10 +54,10 @@ public final class TreeLines {
     private record Spot(Section section, Optional<TreeEntry> entry, boolean isOpen) {}
 
     private final KeyTree tree;
-    private final String top;
+    private final Key top;
     private final Optional<Section> root;
 
-    private TreeLines(KeyTree tree, String top, Optional<Section> root) {
+    private TreeLines(KeyTree tree, Key top, Optional<Section> root) {
         this.tree = tree;
         this.top = top;
         this.root = root;
@@ -64,7 +65,7 @@ public final class TreeLines {
 
     /** The root of the keyspace alone. */
     static TreeLines none() {
-        return new TreeLines(KeyTree.empty(), KeyPaths.ROOT, Optional.empty());
+        return new TreeLines(KeyTree.empty(), Key.ROOT, Optional.empty());
     }
 
     /**
@@ -76,10 +77,10 @@ public final class TreeLines {
      */
     static TreeLines of(
             KeyTree tree,
-            String top,
+            Key top,
             boolean isTopOpen,
-            Function<String, Contents> contents,
-            Function<String, Collection<String>> openIn) {
+            Function<Key, Contents> contents,
+            Function<Key, Collection<Key>> openIn) {
         return new TreeLines(tree, top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
     }
 
@@ -104,7 +105,7 @@ public final class TreeLines {
     }
 
     /** The key or directory at this place, without the rest of its line; absent for a remark. */
-    Optional<String> keyAt(int place) {
+    Optional<Key> keyAt(int place) {
         return place == 0 ? Optional.of(top) : spot(place).entry().map(TreeEntry::key);
     }
 
@@ -128,19 +129,17 @@ public final class TreeLines {
     }
 
     /** The place of the line of this identity; less than 0 when it is not visible. */
-    public int indexOf(String id) {
-        if (id.equals(top)) {
+    public int indexOf(LineId id) {
+        if (id.equals(LineId.of(top))) {
             return 0;
         }
-        boolean isRemark = TreeRow.isRemark(id);
-        String path = isRemark ? id.substring(0, id.indexOf("//")) : id;
-        if (isRemark && path.isEmpty()) {
-            path = KeyPaths.ROOT;
-        }
-        if (!KeyPaths.isAtOrBelow(path, top)) {
+        boolean isRemark = id.isRemark();
+        Key path = id.key();
+        if (!path.isAtOrBelow(top)) {
             return -1;
         }
-        List<String> way = new ArrayList<>(KeyPaths.ancestors(path, top));
+        List<Key> way = new ArrayList<>(path.ancestors());
+        way.removeIf(above -> !above.isAtOrBelow(top));
         if (isRemark) {
             way.add(path);
         }
@@ -149,7 +148,7 @@ public final class TreeLines {
         }
         Section section = root.get();
         int place = 1;
-        for (String directory : way.subList(1, way.size())) {
+        for (Key directory : way.subList(1, way.size())) {
             int child = section.contents().children().indexOf(directory);
             int opened = child < 0 ? -1 : find(section, child);
             if (opened < 0) {
@@ -235,17 +234,14 @@ public final class TreeLines {
     }
 
     private static Section section(
-            String directory,
-            int depth,
-            Function<String, Contents> contents,
-            Function<String, Collection<String>> openIn) {
+            Key directory, int depth, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
         Contents own = contents.apply(directory);
         if (own.remark().isPresent()) {
             return new Section(own, List.of(), 1, depth);
         }
         List<Opened> opened = new ArrayList<>();
         int inner = 0;
-        for (String child : openIn.apply(directory)) {
+        for (Key child : openIn.apply(directory)) {
             int place = own.children().indexOf(child);
             if (place >= 0 && place < own.children().directoryCount()) {
                 Section section = section(child, depth + 1, contents, openIn);

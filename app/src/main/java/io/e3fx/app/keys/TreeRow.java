@@ -1,20 +1,18 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.launcher.client.Key;
 import java.util.OptionalInt;
 
 /** What one line of the tree is about. Immutable. */
 public sealed interface TreeRow {
 
-    /** What stays the same while the line's content changes: tells whether two lines are of the same thing. */
-    String id();
+    /** What stays the same while the line's content changes. */
+    default LineId id() {
+        return new LineId(path(), !(this instanceof Node));
+    }
 
     /** The directory that a remark is about, or the path of a key or directory. */
-    String path();
-
-    /** Whether the identity is that of a remark and not a path. */
-    static boolean isRemark(String id) {
-        return id.contains("//");
-    }
+    Key path();
 
     /**
      * A key or directory.
@@ -22,13 +20,9 @@ public sealed interface TreeRow {
      * @param count the children of a loaded directory
      */
     record Node(TreeEntry entry, OptionalInt count) implements TreeRow {
-        @Override
-        public String id() {
-            return entry.key();
-        }
 
         @Override
-        public String path() {
+        public Key path() {
             return entry.key();
         }
     }
@@ -39,28 +33,13 @@ public sealed interface TreeRow {
      * @param children how many of its children have come
      * @param bytes how much of the answer has come
      */
-    record Loading(String path, int children, long bytes) implements TreeRow {
-        @Override
-        public String id() {
-            return path + "//remark";
-        }
-    }
+    record Loading(Key path, int children, long bytes) implements TreeRow {}
 
     /** A directory has nothing to show. */
-    record Nothing(String path, Reason reason) implements TreeRow {
-        @Override
-        public String id() {
-            return path + "//remark";
-        }
-    }
+    record Nothing(Key path, Reason reason) implements TreeRow {}
 
     /** A directory could not be read; choosing the line tries again. */
-    record Unreadable(String path, String problem) implements TreeRow {
-        @Override
-        public String id() {
-            return path + "//remark";
-        }
-    }
+    record Unreadable(Key path, String problem) implements TreeRow {}
 
     /** Why nothing is shown. */
     enum Reason {

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.keys.KeyTreeViewModel.Choice;
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -10,10 +11,10 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 final class TreeSelection {
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
-    private final ReadOnlyObjectWrapper<Optional<String>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Key>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
     /** The path that was chosen last. */
-    ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
+    ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
 
@@ -23,21 +24,21 @@ final class TreeSelection {
     }
 
     /** Chooses a path alone. */
-    void select(Optional<String> key) {
+    void select(Optional<Key> key) {
         selected.set(key);
         selection.set(key.map(Selection::only).orElse(Selection.none()));
     }
 
     /** Chooses a visible line, or just stands on it when it is a remark. */
-    void choose(String id, Choice how, TreeLines lines) {
+    void choose(LineId id, Choice how, TreeLines lines) {
         Selection before = selection.get();
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines);
-            case ONLY -> TreeRow.isRemark(id) ? before.withCursor(id) : Selection.only(id);
-            case TOGGLE -> TreeRow.isRemark(id) ? before.withCursor(id) : before.toggled(id);
+            case ONLY -> id.isRemark() ? before.withCursor(id) : Selection.only(id.key());
+            case TOGGLE -> id.isRemark() ? before.withCursor(id) : before.toggled(id.key());
         };
-        if (next.contains(id)) {
-            selected.set(Optional.of(id));
+        if (!id.isRemark() && next.contains(id.key())) {
+            selected.set(Optional.of(id.key()));
         }
         selection.set(next);
     }
@@ -48,22 +49,23 @@ final class TreeSelection {
      * @param top beside it there is nothing
      * @param shown the children of a directory
      */
-    void chooseSiblings(String top, Function<String, Optional<Children>> shown) {
+    void chooseSiblings(Key top, Function<Key, Optional<Children>> shown) {
         selection
                 .get()
                 .cursor()
-                .filter(cursor -> !TreeRow.isRemark(cursor) && !cursor.equals(top))
-                .map(KeyPaths::parent)
+                .filter(cursor -> !cursor.isRemark() && !cursor.key().equals(top))
+                .map(cursor -> cursor.key().parent())
                 .flatMap(shown)
                 .ifPresent(children -> selection.set(selection.get().allOf(children)));
     }
 
     /** After a directory was closed the cursor does not stand on what is no longer seen. */
-    void closed(String directory) {
+    void closed(Key directory) {
         boolean isCursorBelow = selection
                 .get()
                 .cursor()
-                .filter(cursor -> !cursor.equals(directory) && KeyPaths.isAtOrBelow(cursor, directory))
+                .filter(cursor ->
+                        !cursor.equals(LineId.of(directory)) && cursor.key().isAtOrBelow(directory))
                 .isPresent();
         if (isCursorBelow) {
             select(Optional.of(directory));

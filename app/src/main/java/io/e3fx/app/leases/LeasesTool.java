@@ -10,6 +10,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     }
 
     @Override
-    public void reveal(String key) {
+    public void reveal(Key key) {
         page.cluster().keys().reveal(key);
     }
 

@@ -13,8 +13,8 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.Result;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     /** What the pane asks of the page around it. */
     public interface Actions {
         /** Shows a key in the tree. */
-        void reveal(String key);
+        void reveal(Key key);
 
         /** Puts the ID of a lease on the clipboard and says so. */
         void copy(Lease lease);
@@ -60,7 +60,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     private final ProblemTexts sentences;
     private final Actions actions;
     private final TableView<Lease> table = new TableView<>();
-    private final ListView<String> keys = new ListView<>();
+    private final ListView<Key> keys = new ListView<>();
     private final EmptyState empty = new EmptyState();
     private final TextField time = new TextField();
     private final Label problem = Nodes.label("", "field-problem");
@@ -256,7 +256,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
 
     private void showChosen() {
         Optional<Lease> lease = chosen();
-        List<String> names = lease.map(Lease::keys).orElse(List.of());
+        List<Key> names = lease.map(Lease::keys).orElse(List.of());
         if (!names.equals(keys.getItems())) {
             keys.getItems().setAll(names);
         }
@@ -290,15 +290,15 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     }
 
     /** A key by the name that other programs know. */
-    private final class KeyCell extends ListCell<String> {
+    private final class KeyCell extends ListCell<Key> {
         KeyCell() {
             setOnMouseClicked(_ -> Optional.ofNullable(getItem()).ifPresent(actions::reveal));
         }
 
         @Override
-        protected void updateItem(String key, boolean isEmpty) {
+        protected void updateItem(Key key, boolean isEmpty) {
             super.updateItem(key, isEmpty);
-            setText(isEmpty || key == null ? null : KeyNames.text(key));
+            setText(isEmpty || key == null ? null : key.toString());
         }
     }
 }

@@ -5,8 +5,8 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
-import io.e3fx.launcher.client.v3.KeyNames;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
@@ -50,7 +50,7 @@ final class RevokeDialog extends RequestDialog {
         ListView<String> keys = new ListView<>();
         keys.setId("revoke-keys");
         keys.setAccessibleText(texts.get("leases.keys"));
-        lease.keys().stream().limit(NAMED).map(KeyNames::text).forEach(keys.getItems()::add);
+        lease.keys().stream().limit(NAMED).map(Key::toString).forEach(keys.getItems()::add);
         int more = lease.keyCount() - keys.getItems().size();
         if (more > 0) {
             keys.getItems().add(texts.get("transfer.more", more));

@@ -16,7 +16,6 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,7 +74,7 @@ final class DeleteDialog extends RequestDialog {
         this.actions = actions;
         action().getStyleClass().remove(Styles.ACCENT);
         action().getStyleClass().add(Styles.DANGER);
-        nodes.stream().limit(NAMED).map(KeyNode::key).forEach(this::addPath);
+        nodes.stream().limit(NAMED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > NAMED) {
             addPath("\u2026");
         }
@@ -119,7 +118,7 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private void addPath(String path) {
-        Label label = Nodes.label(KeyNames.text(path), "dialog-path");
+        Label label = Nodes.label(path, "dialog-path");
         label.setWrapText(true);
         content().getChildren().add(label);
     }

@@ -8,6 +8,7 @@ import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class DeletionRun implements Job {
 
     /** Deletes the previewed keys of a modified directory one by one, if they are few enough for a plan. */
     private void removeUnchanged(KeyNode directory, TaskSteps steps) {
-        String path = directory.key();
+        Key path = directory.key();
         switch (new SubtreeReader(keys, limits.planned()).read(path, steps::isOver, _ -> {})) {
             case SubtreeReader.Result.Read(Subtree now)
             when now.keyCount() > 0 ->

@@ -2,6 +2,7 @@ package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import javafx.util.Subscription;
  */
 final class DraggedFiles implements AutoCloseable {
 
-    private record Prepared(Set<String> keys, Path folder, List<Path> files) {
+    private record Prepared(Set<Key> keys, Path folder, List<Path> files) {
         static final Prepared NOTHING = new Prepared(Set.of(), Path.of(""), List.of());
     }
 
@@ -41,7 +42,7 @@ final class DraggedFiles implements AutoCloseable {
     }
 
     /** Begins to make files of these; what was made of others is given up. */
-    void prepare(List<String> wanted) {
+    void prepare(List<Key> wanted) {
         underWay.unsubscribe();
         forget();
         isUnderWay = true;
@@ -57,7 +58,7 @@ final class DraggedFiles implements AutoCloseable {
     }
 
     /** The files of these if they are ready; they are kept. */
-    List<Path> take(List<String> wanted) {
+    List<Path> take(List<Key> wanted) {
         if (prepared.files().isEmpty() || !prepared.keys().equals(Set.copyOf(wanted))) {
             return List.of();
         }
@@ -84,7 +85,7 @@ final class DraggedFiles implements AutoCloseable {
         prepared = Prepared.NOTHING;
     }
 
-    private Prepared make(List<String> wanted) {
+    private Prepared make(List<Key> wanted) {
         try {
             Path folder = Files.createTempDirectory(home(), "keys");
             List<Path> files = OutgoingFiles.write(

@@ -3,6 +3,8 @@ package io.e3fx.app.operations;
 import io.e3fx.app.operations.LocalFiles.Content;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Subtree;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +28,7 @@ public final class FileSurvey {
     /** Deeper folders are not meant for keys. */
     private static final int MAX_DEPTH = 16;
 
-    private final Map<String, Path> files = new LinkedHashMap<>();
+    private final Map<Key, Path> files = new LinkedHashMap<>();
     private final TransferSurvey survey;
     private final OperationLimits limits;
     private final InstantSource clock;
@@ -42,13 +44,13 @@ public final class FileSurvey {
         for (Path file : dropped) {
             Path name = file.getFileName();
             if (name != null && files.size() < limits.maxFiles()) {
-                files.put("/" + name, file);
+                files.put(Key.ROOT.child(name.toString()), file);
             }
         }
     }
 
     /** What they will be called, each with a slash first. */
-    public List<String> names() {
+    public List<Key> names() {
         return List.copyOf(files.keySet());
     }
 
@@ -80,7 +82,7 @@ public final class FileSurvey {
                 : result;
     }
 
-    private void add(Path file, String key, int depth, List<KeyNode> nodes) {
+    private void add(Path file, Key key, int depth, List<KeyNode> nodes) {
         if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
             return;
         }
@@ -88,28 +90,29 @@ public final class FileSurvey {
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case Content.Text(String text) -> {
-                    nodes.add(node(key, Optional.of(text)));
+                    nodes.add(node(key, Optional.of(Bytes.of(text))));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
-                case Content.TooLarge _, Content.NotText _, Content.Unreadable _ -> leftOut.add(key.substring(1));
+                case Content.TooLarge _, Content.NotText _, Content.Unreadable _ ->
+                    leftOut.add(key.bytes().text().substring(1));
             }
             return;
         }
         if (depth >= MAX_DEPTH) {
-            leftOut.add(key.substring(1));
+            leftOut.add(key.bytes().text().substring(1));
             return;
         }
         nodes.add(node(key, Optional.empty()));
         try (Stream<Path> inside = Files.list(file)) {
             for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
-                add(child, key + "/" + child.getFileName(), depth + 1, nodes);
+                add(child, key.child(child.getFileName().toString()), depth + 1, nodes);
             }
         } catch (IOException _) {
-            leftOut.add(key.substring(1));
+            leftOut.add(key.bytes().text().substring(1));
         }
     }
 
-    private static KeyNode node(String key, Optional<String> value) {
+    private static KeyNode node(Key key, Optional<Bytes> value) {
         return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 }

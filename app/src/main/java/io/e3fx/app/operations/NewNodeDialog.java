@@ -5,17 +5,17 @@ import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.TtlText;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.File;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,14 +56,14 @@ public final class NewNodeDialog extends RequestDialog {
      * @param directory where it shall be, if nothing else is typed
      * @param connection which says what keys are called
      */
-    public record Place(String directory, ClusterAccess connection) {
+    public record Place(Key directory, ClusterAccess connection) {
         /** What is there before anything is typed. */
         String text() {
             char separator = connection.separator();
-            if (directory.equals(KeyPaths.ROOT)) {
-                return separator == KeyNames.SLASH ? directory : "";
+            if (directory.isRoot()) {
+                return separator == Key.SLASH ? directory.toString() : "";
             }
-            return KeyNames.text(directory) + separator;
+            return directory.toString() + separator;
         }
     }
 
@@ -72,7 +72,7 @@ public final class NewNodeDialog extends RequestDialog {
     private final ClusterAccess connection;
     private final KeyAccess access;
     private final PageContext context;
-    private final Consumer<String> made;
+    private final Consumer<Key> made;
     private final TextField path = new TextField();
     private final TextArea value = new FormArea();
     private final TextField ttl = new TextField();
@@ -83,7 +83,7 @@ public final class NewNodeDialog extends RequestDialog {
      * @param made told the path of what was made
      */
     public NewNodeDialog(
-            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<String> made) {
+            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> made) {
         super(
                 owner,
                 kind.icon,
@@ -98,7 +98,7 @@ public final class NewNodeDialog extends RequestDialog {
         this.made = made;
         boolean isInOrder = kind == Kind.IN_ORDER;
         path.setId("new-path");
-        path.setText(isInOrder ? KeyNames.text(place.directory()) : place.text());
+        path.setText(isInOrder ? place.directory().toString() : place.text());
         path.setPrefColumnCount(36);
         path.focusedProperty()
                 .subscribe(isFocused -> context.background().mailbox().post(path::end));
@@ -108,7 +108,7 @@ public final class NewNodeDialog extends RequestDialog {
         ttl.setId("new-ttl");
         ttl.setPromptText(text(connection.api() == ApiVersion.V3 ? "new.ttl.prompt.v3" : "new.ttl.prompt"));
         content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
-        boolean mayLackSlash = connection.api() == ApiVersion.V3 && connection.separator() == KeyNames.SLASH;
+        boolean mayLackSlash = connection.api() == ApiVersion.V3 && connection.separator() == Key.SLASH;
         if (isInOrder || mayLackSlash) {
             Label remark = Nodes.label(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
             remark.setWrapText(true);
@@ -129,7 +129,7 @@ public final class NewNodeDialog extends RequestDialog {
     @Override
     protected void send() {
         String typed = path.getText().strip();
-        String key = connection.path(typed);
+        Key key = connection.path(typed);
         boolean isNameMissing = typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
         if (isNameMissing && kind != Kind.IN_ORDER) {
             refuse(text("new.path.missing"));
@@ -143,11 +143,11 @@ public final class NewNodeDialog extends RequestDialog {
             return;
         }
         action().setDisable(true);
-        Write write = write(key, value.getText(), time.get());
+        Write write = write(key, Bytes.of(value.getText()), time.get());
         context.background().run(() -> access.write(write), this::answered);
     }
 
-    private Write write(String key, String newValue, Ttl time) {
+    private Write write(Key key, Bytes newValue, Ttl time) {
         return switch (kind) {
             case KEY -> new Write.Create(key, newValue, time);
             case DIRECTORY -> new Write.CreateDirectory(key, time);

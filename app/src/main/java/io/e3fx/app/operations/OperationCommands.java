@@ -11,7 +11,6 @@ import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.changes.UndoCommands;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
@@ -24,8 +23,9 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.TtlRequests;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void transfer(List<String> keys, String directory, TreeDrops.Kind how) {
+    public void transfer(List<Key> keys, Key directory, TreeDrops.Kind how) {
         Transfer.Kind kind = how == TreeDrops.Kind.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY;
         Transfer transfer =
                 Transfer.into(kind, withoutRoot(keys), directory, connection().separator());
@@ -99,7 +99,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Asks whether to remove what is chosen. */
     public void deleteChosen() {
-        List<String> paths = chosen();
+        List<Key> paths = chosen();
         if (paths.size() == 1) {
             cluster.editor()
                     .stateProperty()
@@ -113,8 +113,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks whether to remove these, as they are now. */
-    public void deleteAll(List<String> paths) {
-        List<String> wanted = withoutRoot(paths);
+    public void deleteAll(List<Key> paths) {
+        List<Key> wanted = withoutRoot(paths);
         context.background().run(() -> wanted.stream().flatMap(this::read).toList(), nodes -> {
             if (!nodes.isEmpty()) {
                 delete(nodes);
@@ -127,13 +127,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        Together keys =
-                access.together(new TaskLabel(Activity.WRITE, nodes.getFirst().key()));
+        Together keys = access.together(
+                new TaskLabel(Activity.WRITE, nodes.getFirst().key().toString()));
         new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
                     @Override
                     public void deleted(KeyNode key) {
-                        done(context.texts().get("delete.done", KeyNames.text(key.key())), keys.number());
-                        cluster.keys().reveal(KeyPaths.parent(key.key()));
+                        done(context.texts().get("delete.done", key.key().toString()), keys.number());
+                        cluster.keys().reveal(key.key().parent());
                     }
 
                     @Override
@@ -143,23 +143,23 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
                     @Override
                     public void deleteAll(List<KeyNode> all, OptionalLong revision) {
-                        String first = all.getFirst().key();
+                        Key first = all.getFirst().key();
                         run(
-                                new TaskLabel(Activity.DELETE, all.size() == 1 ? first : first + ", \u2026"),
+                                new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
                                 together -> new DeletionRun(together, all, revision, LIMITS),
-                                () -> cluster.keys().reveal(KeyPaths.parent(first)));
+                                () -> cluster.keys().reveal(first.parent()));
                     }
                 })
                 .show();
     }
 
-    private Stream<KeyNode> read(String path) {
+    private Stream<KeyNode> read(Key path) {
         return access.read(path) instanceof ReadResult.Found(KeyNode node, long _) ? Stream.of(node) : Stream.empty();
     }
 
     @Override
-    public void prepareFiles(List<String> keys) {
-        List<String> wanted = withoutRoot(keys);
+    public void prepareFiles(List<Key> keys) {
+        List<Key> wanted = withoutRoot(keys);
         if (!wanted.isEmpty()) {
             draggedFiles.prepare(wanted);
         }
@@ -171,7 +171,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public List<Path> preparedFiles(List<String> keys) {
+    public List<Path> preparedFiles(List<Key> keys) {
         return draggedFiles.take(withoutRoot(keys));
     }
 
@@ -181,7 +181,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void files(List<Path> files, String directory) {
+    public void files(List<Path> files, Key directory) {
         FileSurvey survey = new FileSurvey(files, access, LIMITS, context.clock());
         if (survey.names().isEmpty()) {
             host.warn(text("files.none"));
@@ -255,19 +255,24 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         chosen().stream()
                 .findFirst()
                 .ifPresent(path -> ask(new TransferDialog.Question(
-                        Activity.COPY, List.of(path), path + text("transfer.copy.suffix"), false)));
+                        Activity.COPY,
+                        List.of(path),
+                        Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
+                        false)));
     }
 
     private void askWhere(Activity activity) {
-        List<String> sources = chosen();
+        List<Key> sources = chosen();
         if (!sources.isEmpty()) {
-            String place = sources.size() == 1 ? sources.getFirst() : KeyPaths.parent(sources.getFirst());
+            Key place = sources.size() == 1
+                    ? sources.getFirst()
+                    : sources.getFirst().parent();
             ask(new TransferDialog.Question(activity, sources, place, false));
         }
     }
 
     /** Asks how long these shall live. */
-    public void askTime(List<String> paths) {
+    public void askTime(List<Key> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
             context.background().run(() -> TtlRequests.firstExpiring(access, paths), first -> {
                 switch (first) {
@@ -279,7 +284,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    private void askTime(List<String> paths, boolean canExtend) {
+    private void askTime(List<Key> paths, boolean canExtend) {
         new TtlDialog(
                         host.window(),
                         paths,
@@ -291,12 +296,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Lets these live longer, or for ever. */
-    public void changeTime(List<String> paths, TtlRun.Change change, TtlRun.Notice notice) {
+    public void changeTime(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
         if (paths.isEmpty() || !page.safeguard().mayWrite()) {
             return;
         }
-        String first = paths.getFirst();
-        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first : first + ", \u2026");
+        Key first = paths.getFirst();
+        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
         Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
         page.safeguard().beforeDetaching(paths, () -> run(label, work, () -> {}));
     }
@@ -305,7 +310,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        String path = cluster.keys().selectedProperty().get().orElse(KeyPaths.ROOT);
+        Key path = cluster.keys().selectedProperty().get().orElse(Key.ROOT);
         Optional<KeyNode> shown = cluster.editor()
                 .stateProperty()
                 .get()
@@ -315,13 +320,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks where keys of another cluster, or of this one's other API, shall go here. */
-    public void takeOver(ShownCluster other, List<String> keys) {
-        List<String> sources = withoutRoot(keys);
+    public void takeOver(ShownCluster other, List<Key> keys) {
+        List<Key> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
             host.warn(text("takeOver.none"));
             return;
         }
-        String first = sources.getFirst();
+        Key first = sources.getFirst();
         TransferSurvey survey = new TransferSurvey(other.access(), access, LIMITS, context.clock());
         ask(
                 new TransferDialog.Question(
@@ -329,27 +334,24 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         Transfer.Kind.ofCopy(other.session(), cluster.session()),
                         sources,
                         sources.size() == 1
-                                ? KeyNames.in(
-                                        KeyPaths.parent(first),
-                                        first,
-                                        connection().separator())
-                                : KeyPaths.parent(first),
+                                ? first.in(first.parent(), connection().separator())
+                                : first.parent(),
                         true,
                         Optional.of(host.title(cluster))),
                 survey::survey);
     }
 
     /** What is chosen, or all that is in the root when that is. */
-    public List<String> chosenOrAll() {
-        List<String> chosen = chosen();
+    public List<Key> chosenOrAll() {
+        List<Key> chosen = chosen();
         if (!chosen.isEmpty()) {
             return chosen;
         }
-        List<String> all = new ArrayList<>();
+        List<Key> all = new ArrayList<>();
         cluster.keys()
                 .treeProperty()
                 .get()
-                .directory(KeyPaths.ROOT)
+                .directory(Key.ROOT)
                 .ifPresent(root -> root.children().forEach(entry -> all.add(entry.key())));
         return all;
     }
@@ -374,12 +376,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void start(TransferDialog.Question question, TransferPlan plan, OnExisting onExisting) {
-        String target = plan.items().getFirst().target();
+        Key target = plan.items().getFirst().target();
         TaskLabel label = new TaskLabel(
                 question.activity(),
                 question.sources().getFirst()
                         + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
-                        + (question.isOne() ? target : KeyPaths.parent(target)));
+                        + (question.isOne() ? target : target.parent()));
         run(
                 label,
                 keys -> new TransferRun(keys, plan, onExisting, LIMITS, context.clock()),
@@ -391,13 +393,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** The keys and directories that are chosen, of which none is in another; not the root. */
-    public List<String> chosen() {
+    public List<Key> chosen() {
         return withoutRoot(cluster.keys().selectedKeys());
     }
 
-    private static List<String> withoutRoot(List<String> keys) {
-        return Transfer.outermost(
-                keys.stream().filter(key -> !key.equals(KeyPaths.ROOT)).toList());
+    private static List<Key> withoutRoot(List<Key> keys) {
+        return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
     }
 
     private static Activity activity(Transfer.Kind kind) {

@@ -4,9 +4,9 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +35,12 @@ public final class OutgoingFiles {
      * @return one file or folder for each; none at all if something could not be read, is too much, or has lost bytes
      * @throws IOException if the disk does not take it
      */
-    public static List<Path> write(KeyAccess keys, List<String> paths, Path folder, BooleanSupplier isCancelled)
+    public static List<Path> write(KeyAccess keys, List<Key> paths, Path folder, BooleanSupplier isCancelled)
             throws IOException {
         List<Subtree> subtrees = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;
-        for (String path : paths) {
+        for (Key path : paths) {
             Optional<Subtree> subtree = read(keys, path, isCancelled);
             if (subtree.isEmpty()) {
                 return List.of();
@@ -59,7 +59,7 @@ public final class OutgoingFiles {
         return written;
     }
 
-    private static Optional<Subtree> read(KeyAccess keys, String path, BooleanSupplier isCancelled) {
+    private static Optional<Subtree> read(KeyAccess keys, Key path, BooleanSupplier isCancelled) {
         return new SubtreeReader(keys, MOST).read(path, isCancelled, _ -> {})
                                 instanceof SubtreeReader.Result.Read(Subtree subtree)
                         && subtree.nodes().stream()
@@ -70,26 +70,22 @@ public final class OutgoingFiles {
     }
 
     private static Path write(Subtree subtree, Path folder) throws IOException {
-        Map<String, Path> folders = new HashMap<>();
+        Map<Key, Path> folders = new HashMap<>();
         Path first = folder;
         for (KeyNode node : subtree.nodes()) {
             boolean isFirst = folders.isEmpty() && first.equals(folder);
-            Path parent = isFirst ? folder : folders.getOrDefault(parent(node.key()), folder);
-            Path place = free(parent, fileName(KeyNames.seen(node.name())));
+            Path parent = isFirst ? folder : folders.getOrDefault(node.key().parent(), folder);
+            Path place = free(parent, fileName(node.key().name().text()));
             if (node.isDirectory()) {
                 folders.put(node.key(), Files.createDirectory(place));
             } else {
-                Files.write(place, ByteText.bytes(node.value().orElse("")));
+                Files.write(place, node.value().orElse(Bytes.EMPTY).toArray());
             }
             if (isFirst) {
                 first = place;
             }
         }
         return first;
-    }
-
-    private static String parent(String key) {
-        return key.substring(0, key.lastIndexOf('/'));
     }
 
     /** A name that a file can have on every system, for something that is called so. */

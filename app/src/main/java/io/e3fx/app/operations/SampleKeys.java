@@ -2,6 +2,8 @@ package io.e3fx.app.operations;
 
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +69,10 @@ public final class SampleKeys {
     public static int write(KeyAccess keys) {
         int made = 0;
         for (Sample sample : SAMPLES) {
-            made += keys.create(sample.key(), sample.value(), sample.ttl()) instanceof WriteResult.Done ? 1 : 0;
+            made += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
+                            instanceof WriteResult.Done
+                    ? 1
+                    : 0;
         }
         return made;
     }

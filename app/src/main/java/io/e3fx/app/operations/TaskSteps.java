@@ -8,6 +8,7 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ final class TaskSteps {
      *
      * @param wanted what should have been there afterwards
      */
-    static TaskFailure trouble(KeyAccess keys, String key, Optional<KeyNode> wanted, WriteResult result) {
+    static TaskFailure trouble(KeyAccess keys, Key key, Optional<KeyNode> wanted, WriteResult result) {
         return switch (result) {
             case WriteResult.Done _ -> throw new IllegalArgumentException("it was done");
             case WriteResult.Conflict _ -> changed(keys, key, wanted);
@@ -105,8 +106,7 @@ final class TaskSteps {
         };
     }
 
-    private static TaskFailure refused(
-            KeyAccess keys, String key, Optional<KeyNode> wanted, int code, Problem problem) {
+    private static TaskFailure refused(KeyAccess keys, Key key, Optional<KeyNode> wanted, int code, Problem problem) {
         return switch (code) {
             case ErrorCode.KEY_EXISTS -> new TaskFailure.Exists(key);
             case ErrorCode.KEY_NOT_FOUND -> changed(keys, key, wanted);
@@ -115,7 +115,7 @@ final class TaskSteps {
         };
     }
 
-    private static TaskFailure changed(KeyAccess keys, String key, Optional<KeyNode> wanted) {
+    private static TaskFailure changed(KeyAccess keys, Key key, Optional<KeyNode> wanted) {
         Optional<KeyNode> now =
                 keys.read(key) instanceof ReadResult.Found(KeyNode node, long _) ? Optional.of(node) : Optional.empty();
         return new TaskFailure.Changed(key, wanted, now);

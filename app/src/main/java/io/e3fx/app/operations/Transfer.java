@@ -1,8 +1,7 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.session.Session;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,15 +32,11 @@ public record Transfer(Kind kind, List<Route> routes) {
     }
 
     /** One key or directory with all below it, and what it shall be called then. */
-    public record Route(String source, String target) {
+    public record Route(Key source, Key target) {
 
         /** Where a key goes that is at or below the source. */
-        String place(String key) {
-            String below = source.equals(KeyPaths.ROOT) ? key : key.substring(source.length());
-            if (target.equals(KeyPaths.ROOT)) {
-                return below.isEmpty() ? KeyPaths.ROOT : below;
-            }
-            return below.equals(KeyPaths.ROOT) ? target : target + below;
+        Key place(Key key) {
+            return key.moved(source, target);
         }
     }
 
@@ -66,24 +61,24 @@ public record Transfer(Kind kind, List<Route> routes) {
      *
      * @param separator what separates the names there
      */
-    public static Transfer into(Kind kind, List<String> sources, String directory, char separator) {
+    public static Transfer into(Kind kind, List<Key> sources, Key directory, char separator) {
         return new Transfer(
                 kind,
                 outermost(sources).stream()
-                        .map(source -> new Route(source, KeyNames.in(directory, source, separator)))
+                        .map(source -> new Route(source, source.in(directory, separator)))
                         .toList());
     }
 
     /** One key or directory, to be called that. */
-    public static Transfer to(Kind kind, String source, String target) {
+    public static Transfer to(Kind kind, Key source, Key target) {
         return new Transfer(kind, List.of(new Route(source, target)));
     }
 
     /** Without those that lie in another one. */
-    public static List<String> outermost(List<String> paths) {
-        List<String> kept = new ArrayList<>();
-        for (String path : paths.stream().distinct().sorted().toList()) {
-            if (kept.stream().noneMatch(above -> KeyPaths.isAtOrBelow(path, above))) {
+    public static List<Key> outermost(List<Key> paths) {
+        List<Key> kept = new ArrayList<>();
+        for (Key path : paths.stream().distinct().sorted().toList()) {
+            if (kept.stream().noneMatch(above -> path.isAtOrBelow(above))) {
                 kept.add(path);
             }
         }
@@ -92,16 +87,16 @@ public record Transfer(Kind kind, List<Route> routes) {
 
     /** Why this can not be, if it can not. */
     public Optional<Fault> fault() {
-        Set<String> targets = new HashSet<>();
+        Set<Key> targets = new HashSet<>();
         for (Route route : routes) {
-            if (route.source().equals(KeyPaths.ROOT) || route.target().equals(KeyPaths.ROOT)) {
+            if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);
             }
             boolean isOneStore = kind != Kind.TAKE_OVER;
             if (isOneStore && route.source().equals(route.target())) {
                 return Optional.of(Fault.SAME_PLACE);
             }
-            if (isOneStore && KeyPaths.isAtOrBelow(route.target(), route.source())) {
+            if (isOneStore && route.target().isAtOrBelow(route.source())) {
                 return Optional.of(Fault.INTO_ITSELF);
             }
             if (!targets.add(route.target())) {
@@ -117,6 +112,6 @@ public record Transfer(Kind kind, List<Route> routes) {
                 ? routes.getFirst().source() + " \u2192 " + routes.getFirst().target()
                 : routes.getFirst().source()
                         + ", \u2026 \u2192 "
-                        + KeyPaths.parent(routes.getFirst().target());
+                        + routes.getFirst().target().parent();
     }
 }

@@ -8,7 +8,7 @@ import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,15 +42,15 @@ final class TransferDialog extends RequestDialog {
     record Question(
             Activity activity,
             Transfer.Kind kind,
-            List<String> sources,
-            String place,
+            List<Key> sources,
+            Key place,
             boolean isComplete,
             Optional<String> elsewhere) {
         Question {
             sources = List.copyOf(sources);
         }
 
-        Question(Activity activity, List<String> sources, String place, boolean isComplete) {
+        Question(Activity activity, List<Key> sources, Key place, boolean isComplete) {
             this(
                     activity,
                     activity == Activity.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY,
@@ -70,7 +70,7 @@ final class TransferDialog extends RequestDialog {
         }
 
         Transfer transfer(String typed, ClusterAccess there) {
-            String place = there.path(typed);
+            Key place = there.path(typed);
             return isOne()
                     ? Transfer.to(kind, sources.getFirst(), place)
                     : Transfer.into(kind, sources, place, there.separator());
@@ -118,7 +118,7 @@ final class TransferDialog extends RequestDialog {
         this.context = context;
         this.start = start;
         place.setId("transfer-place");
-        place.setText(KeyNames.text(question.place()));
+        place.setText(question.place().toString());
         place.setPrefColumnCount(36);
         place.textProperty().addListener((_, _, _) -> forget());
         shown.getStyleClass().add("plan");
@@ -172,7 +172,7 @@ final class TransferDialog extends RequestDialog {
         VBox lines = new VBox();
         question.sources().stream()
                 .limit(4)
-                .forEach(source -> lines.getChildren().add(Nodes.label(KeyNames.text(source), "dialog-path")));
+                .forEach(source -> lines.getChildren().add(Nodes.label(source.toString(), "dialog-path")));
         int more = question.sources().size() - 4;
         if (more > 0) {
             lines.getChildren().add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
@@ -230,7 +230,7 @@ final class TransferDialog extends RequestDialog {
             }
             case TransferSurvey.Result.TooLarge(int nodes) ->
                 refuse(context.texts().get("transfer.tooLarge", nodes));
-            case TransferSurvey.Result.Missing(String key) ->
+            case TransferSurvey.Result.Missing(Key key) ->
                 refuse(context.texts().get("problem.100", key));
             case TransferSurvey.Result.Failed(var problem) ->
                 refuse(context.sentences().apply(problem));

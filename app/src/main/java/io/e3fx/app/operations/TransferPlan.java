@@ -1,8 +1,8 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
      * @param existing the key that is there, as it was read, of one that is taken; what stands in the way, here or above,
      *     of one that is blocked
      */
-    public record Item(KeyNode source, String target, Place place, Optional<KeyNode> existing) {}
+    public record Item(KeyNode source, Key target, Place place, Optional<KeyNode> existing) {}
 
     public TransferPlan {
         items = List.copyOf(items);
@@ -62,12 +62,12 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
      * @param sources what was read, in the order of the transfer's routes
      * @param existing what is at the targets, by path
      */
-    static TransferPlan of(Transfer transfer, List<Subtree> sources, Map<String, KeyNode> existing, Instant readAt) {
+    static TransferPlan of(Transfer transfer, List<Subtree> sources, Map<Key, KeyNode> existing, Instant readAt) {
         List<Item> items = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
             for (KeyNode node : sources.get(i).nodes()) {
-                String target = route.place(node.key());
+                Key target = route.place(node.key());
                 Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
                 items.add(
                         transfer.kind() != Transfer.Kind.MOVE && isSame(node, there, transfer.kind())
@@ -78,9 +78,9 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
         return new TransferPlan(transfer.kind(), items, readAt, List.of());
     }
 
-    private static Item item(KeyNode source, String target, Map<String, KeyNode> existing) {
+    private static Item item(KeyNode source, Key target, Map<Key, KeyNode> existing) {
         Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
-        Optional<KeyNode> obstacle = KeyPaths.ancestors(target).stream()
+        Optional<KeyNode> obstacle = target.ancestors().stream()
                 .map(existing::get)
                 .filter(above -> above != null && !above.isDirectory())
                 .findFirst()
@@ -128,9 +128,9 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
     }
 
     /** The part of the plan that makes these keys, with the directories that they are in. */
-    public TransferPlan only(Set<String> targets) {
-        Set<String> kept = new HashSet<>(targets);
-        targets.forEach(target -> kept.addAll(KeyPaths.ancestors(target)));
+    public TransferPlan only(Set<Key> targets) {
+        Set<Key> kept = new HashSet<>(targets);
+        targets.forEach(target -> kept.addAll(target.ancestors()));
         return new TransferPlan(
                 kind,
                 items.stream().filter(item -> kept.contains(item.target())).toList(),
@@ -161,7 +161,7 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
     }
 
     /** The keys in whose values bytes are lost. */
-    public List<String> damaged() {
+    public List<Key> damaged() {
         return items.stream()
                 .map(Item::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())

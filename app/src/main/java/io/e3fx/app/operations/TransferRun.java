@@ -7,8 +7,10 @@ import io.e3fx.app.operations.TransferPlan.Item;
 import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -33,8 +35,8 @@ public final class TransferRun implements Job {
     private final OnExisting onExisting;
     private final OperationLimits limits;
     private final InstantSource clock;
-    private final Set<String> made = ConcurrentHashMap.newKeySet();
-    private final Set<String> removed = ConcurrentHashMap.newKeySet();
+    private final Set<Key> made = ConcurrentHashMap.newKeySet();
+    private final Set<Key> removed = ConcurrentHashMap.newKeySet();
 
     /** The lease granted here for each lease of another cluster. */
     private final Map<Long, Long> grantedLeases = new ConcurrentHashMap<>();
@@ -125,11 +127,11 @@ public final class TransferRun implements Job {
     private void makeKey(Item item, TaskSteps steps) {
         Optional<Ttl> ttl = timeLeft(item.source());
         if (ttl.isEmpty()) {
-            String key = item.source().key();
+            Key key = item.source().key();
             steps.left(hasForeignLease(item.source()) ? new TaskFailure.UnknownTtl(key) : new TaskFailure.RanOut(key));
             return;
         }
-        String value = item.source().value().orElse("");
+        Bytes value = item.source().value().orElse(Bytes.EMPTY);
         switch (item.place()) {
             case FREE, MERGED -> make(item, steps, new Write.Create(item.target(), value, ttl.get()));
             case TAKEN -> {
@@ -177,13 +179,13 @@ public final class TransferRun implements Job {
         }
     }
 
-    private boolean isDirectory(String path) {
+    private boolean isDirectory(Key path) {
         return keys.read(path) instanceof io.e3fx.app.session.ReadResult.Found(KeyNode node, long _)
                 && node.isDirectory();
     }
 
     private void removeKey(Item item, TaskSteps steps) {
-        String key = item.source().key();
+        Key key = item.source().key();
         if (!made.contains(key)) {
             return;
         }
@@ -199,18 +201,18 @@ public final class TransferRun implements Job {
 
     /** The deepest first; one in which something was left stays without a word. */
     private void removeDirectories(TaskSteps steps) {
-        List<String> left = new ArrayList<>();
+        List<Key> left = new ArrayList<>();
         for (Item item : plan.items()) {
             if (!item.source().isDirectory() && !removed.contains(item.source().key())) {
                 left.add(item.source().key());
             }
         }
         for (Item item : directoryItems().reversed()) {
-            String key = item.source().key();
+            Key key = item.source().key();
             if (steps.isOver()) {
                 return;
             }
-            if (!made.contains(key) || left.stream().anyMatch(path -> path.startsWith(key + "/"))) {
+            if (!made.contains(key) || left.stream().anyMatch(path -> path.isAtOrBelow(key))) {
                 continue;
             }
             WriteResult result = keys.write(new Write.DeleteDirectory(key));

@@ -7,6 +7,7 @@ import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.time.Instant;
@@ -34,7 +35,7 @@ public final class TransferSurvey {
         record TooLarge(int nodesSoFar) implements Result {}
 
         /** There is nothing of that name. */
-        record Missing(String key) implements Result {}
+        record Missing(Key key) implements Result {}
 
         /** It could not be read. */
         record Failed(Problem problem) implements Result {}
@@ -107,21 +108,21 @@ public final class TransferSurvey {
      * @param began when reading began, for times to live
      */
     public Result planned(Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
-        Set<String> targets = new HashSet<>();
-        Set<String> directories = new HashSet<>();
-        Deque<String> unread = new ArrayDeque<>();
+        Set<Key> targets = new HashSet<>();
+        Set<Key> directories = new HashSet<>();
+        Deque<Key> unread = new ArrayDeque<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
             unread.add(route.target());
             for (KeyNode node : sources.get(i).nodes()) {
-                String target = route.place(node.key());
+                Key target = route.place(node.key());
                 targets.add(target);
                 if (node.isDirectory()) {
                     directories.add(target);
                 }
             }
         }
-        Map<String, KeyNode> existing = new HashMap<>();
+        Map<Key, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             if (isCancelled.getAsBoolean()) {
                 return new Result.Cancelled();
@@ -131,7 +132,8 @@ public final class TransferSurvey {
                 case ReadResult.Missing _ -> {}
                 case ReadResult.Failed(Problem.Refused(EtcdError error)) -> {
                     if (error.is(ErrorCode.NOT_A_DIRECTORY)
-                            && keys.read(error.cause().orElse("")) instanceof ReadResult.Found(KeyNode above, long _)) {
+                            && keys.read(Key.of(error.cause().orElse("")))
+                                    instanceof ReadResult.Found(KeyNode above, long _)) {
                         existing.put(above.key(), above);
                     }
                     // What else is refused is told when something is made there.
@@ -155,10 +157,10 @@ public final class TransferSurvey {
 
     /** Of a directory, which may be very large, the children where something shall go: no more than the plan has. */
     private static final class Wanted implements Listing {
-        private final Set<String> targets;
+        private final Set<Key> targets;
         private final List<KeyNode> children = new ArrayList<>();
 
-        Wanted(Set<String> targets) {
+        Wanted(Set<Key> targets) {
             this.targets = targets;
         }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.operations.TtlRun.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -43,7 +44,7 @@ final class TtlDialog extends RequestDialog {
      */
     TtlDialog(
             Window owner,
-            List<String> paths,
+            List<Key> paths,
             boolean canExtend,
             ApiVersion api,
             PageContext context,
@@ -72,7 +73,9 @@ final class TtlDialog extends RequestDialog {
         quiet.setSelected(api == ApiVersion.V3);
         Nodes.show(quiet, api == ApiVersion.V2);
         Label what = Nodes.label(
-                paths.size() == 1 ? paths.getFirst() : context.texts().get("ttl.dialog.many", paths.size()),
+                paths.size() == 1
+                        ? paths.getFirst().toString()
+                        : context.texts().get("ttl.dialog.many", paths.size()),
                 "dialog-path");
         what.setWrapText(true);
         what.setMinHeight(Label.USE_PREF_SIZE);

@@ -7,6 +7,7 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
@@ -37,7 +38,7 @@ public final class TtlRun implements Job {
     }
 
     private final KeyAccess keys;
-    private final List<String> paths;
+    private final List<Key> paths;
     private final Change change;
     private final Notice notice;
     private final OperationLimits limits;
@@ -46,7 +47,7 @@ public final class TtlRun implements Job {
     /** Changes these. */
     public TtlRun(
             KeyAccess keys,
-            List<String> paths,
+            List<Key> paths,
             Change change,
             Notice notice,
             OperationLimits limits,
@@ -66,7 +67,7 @@ public final class TtlRun implements Job {
         return steps.report();
     }
 
-    private void change(String path, TaskSteps steps) {
+    private void change(Key path, TaskSteps steps) {
         switch (keys.read(path)) {
             case ReadResult.Found(KeyNode node, long _) -> change(node, steps);
             case ReadResult.Missing _ -> steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));

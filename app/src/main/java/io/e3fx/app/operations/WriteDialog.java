@@ -13,10 +13,11 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class WriteDialog extends RequestDialog {
     private final Label answer = Nodes.label("", "write-answer");
 
     /** Begins with a key, as it is shown. */
-    WriteDialog(Page page, String path, Optional<KeyNode> shown, KeyAccess access) {
+    WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access) {
         super(
                 page.host().window(),
                 Icon.TERMINAL,
@@ -68,7 +69,7 @@ final class WriteDialog extends RequestDialog {
         prevExist.getItems().setAll(PrevExist.values());
         prevExist.setValue(PrevExist.ANY);
         prevExist.setConverter(new ChoiceNames<>(page.context().texts(), "write.prevExist."));
-        key.setText(KeyNames.text(path));
+        key.setText(path.toString());
         key.setId("write-key");
         value.setId("write-value");
         value.setPrefRowCount(3);
@@ -78,7 +79,7 @@ final class WriteDialog extends RequestDialog {
         ttl.setId("write-ttl");
         ttl.setPromptText(text("ttl.prompt"));
         shown.filter(node -> !node.isDirectory()).ifPresent(node -> {
-            value.setText(node.value().orElse(""));
+            node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
             prevIndex.setText(Long.toString(node.modifiedIndex()));
         });
         line.setWrapText(true);

@@ -1,7 +1,9 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.TtlText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import java.util.Set;
  */
 public record WriteForm(
         Method method,
-        String key,
+        Key key,
         String value,
         String ttl,
         String prevIndex,
@@ -79,7 +81,7 @@ public record WriteForm(
 
     /** The request that this stands for. */
     public Reading read() {
-        if (key.equals("/") && method != Method.POST) {
+        if (key.isRoot() && method != Method.POST) {
             return new Reading.Wrong(Fault.ROOT);
         }
         Optional<Ttl> time = time();
@@ -91,7 +93,7 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Reading.Ready(new Write.CreateInOrder(key, value, time.orElse(Ttl.NONE)));
+            case POST -> new Reading.Ready(new Write.CreateInOrder(key, Bytes.of(value), time.orElse(Ttl.NONE)));
             case DELETE -> new Reading.Ready(delete());
         };
     }
@@ -111,15 +113,20 @@ public record WriteForm(
                     : new Reading.Wrong(Fault.REFRESH_WITHOUT_TTL);
         }
         if (condition.isPresent()) {
-            return new Reading.Ready(new Write.Swap(key, value, time, condition.get()));
+            return new Reading.Ready(new Write.Swap(key, Bytes.of(value), time, condition.get()));
         }
         return new Reading.Ready(
                 switch (prevExist) {
                     case FALSE ->
-                        isDirectory ? new Write.CreateDirectory(key, time) : new Write.Create(key, value, time);
+                        isDirectory
+                                ? new Write.CreateDirectory(key, time)
+                                : new Write.Create(key, Bytes.of(value), time);
                     case TRUE ->
-                        isDirectory ? new Write.UpdateDirectory(key, time) : new Write.Update(key, value, time);
-                    case ANY -> isDirectory ? new Write.SetDirectory(key, time) : new Write.Set(key, value, time);
+                        isDirectory
+                                ? new Write.UpdateDirectory(key, time)
+                                : new Write.Update(key, Bytes.of(value), time);
+                    case ANY ->
+                        isDirectory ? new Write.SetDirectory(key, time) : new Write.Set(key, Bytes.of(value), time);
                 });
     }
 
@@ -141,7 +148,7 @@ public record WriteForm(
         }
         return Optional.of(new Condition(
                 hasIndex ? OptionalLong.of(Long.parseLong(prevIndex.strip())) : OptionalLong.empty(),
-                prevValue.isEmpty() ? Optional.empty() : Optional.of(prevValue)));
+                prevValue.isEmpty() ? Optional.empty() : Optional.of(Bytes.of(prevValue))));
     }
 
     private Optional<Ttl> time() {

@@ -4,11 +4,10 @@ import io.e3fx.app.formats.ByteSpelling;
 import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v3.KeyNames;
 
 /**
  * Puts keys, values and requests for them on the clipboard.
@@ -27,7 +26,7 @@ public record CopyCommands(Page page) {
     }
 
     private void copyPath() {
-        page.cluster().keys().selectedProperty().get().ifPresent(path -> copy(KeyNames.text(path), "copied.path"));
+        page.cluster().keys().selectedProperty().get().ifPresent(path -> copy(path.text(), "copied.path"));
     }
 
     private void copyValue() {
@@ -41,11 +40,11 @@ public record CopyCommands(Page page) {
     }
 
     /** Puts a value on the clipboard; bytes that are no text as base64, since others would get something else. */
-    public void copyValue(String value) {
-        if (ByteText.isBinary(value)) {
+    public void copyValue(Bytes value) {
+        if (!value.isText()) {
             copy(ByteSpelling.BASE64.spell(value), "copied.value.base64");
         } else {
-            copy(value, "copied.value");
+            copy(value.text(), "copied.value");
         }
     }
 

@@ -6,7 +6,6 @@ import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
-import io.e3fx.launcher.client.v3.KeyNames;
 import javafx.scene.control.ButtonBar;
 import javafx.stage.Window;
 
@@ -33,7 +32,7 @@ final class DetachDialog extends RequestDialog {
         }
         KeyNode key = leased.first().get();
         return texts.join(
-                texts.get("detach.sentence", KeyNames.text(key.key()), Lease.name(key.lease())),
+                texts.get("detach.sentence", key.key().toString(), Lease.name(key.lease())),
                 leased.hasUnread() ? texts.get("detach.others") : "");
     }
 

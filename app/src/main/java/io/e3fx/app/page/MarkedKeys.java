@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,18 +14,18 @@ public final class MarkedKeys {
     /** A person would have to search in a longer list. */
     public static final int MOST = 100;
 
-    private final ReadOnlyObjectWrapper<List<String>> paths = new ReadOnlyObjectWrapper<>(List.of());
-    private Consumer<? super List<String>> remember = _ -> {};
+    private final ReadOnlyObjectWrapper<List<Key>> paths = new ReadOnlyObjectWrapper<>(List.of());
+    private Consumer<? super List<Key>> remember = _ -> {};
 
     /** The marked paths, the latest at the end. */
-    public ReadOnlyObjectProperty<List<String>> pathsProperty() {
+    public ReadOnlyObjectProperty<List<Key>> pathsProperty() {
         return paths.getReadOnlyProperty();
     }
 
     /** Restores the marks of an earlier run, and tells the listener each change from then on. */
-    public void open(List<String> before, Consumer<? super List<String>> listener) {
+    public void open(List<Key> before, Consumer<? super List<Key>> listener) {
         remember = listener;
-        List<String> early = paths.get();
+        List<Key> early = paths.get();
         paths.set(Stream.concat(before.stream(), early.stream()).distinct().toList());
         if (!early.isEmpty()) {
             listener.accept(paths.get());
@@ -36,8 +37,8 @@ public final class MarkedKeys {
      *
      * @return false when there are {@link #MOST} marks already
      */
-    public boolean toggle(String path) {
-        List<String> next = new ArrayList<>(paths.get());
+    public boolean toggle(Key path) {
+        List<Key> next = new ArrayList<>(paths.get());
         if (!next.remove(path)) {
             if (next.size() >= MOST) {
                 return false;

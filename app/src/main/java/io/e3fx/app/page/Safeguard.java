@@ -8,6 +8,7 @@ import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -116,7 +117,7 @@ public final class Safeguard {
     }
 
     /** Runs a change of the TTL of these keys; if it may detach any of them from a lease, only after a confirmation. */
-    public void beforeDetaching(List<String> paths, Runnable change) {
+    public void beforeDetaching(List<Key> paths, Runnable change) {
         if (cluster.session().leases().isEmpty()) {
             change.run();
             return;

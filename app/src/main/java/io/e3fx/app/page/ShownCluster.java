@@ -1,13 +1,13 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.editor.EditorViewModel;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -34,7 +34,7 @@ public interface ShownCluster {
     void onFeeds(Consumer<? super List<WatchUpdate>> listener);
 
     /** Whether this change of a key was made through this page. */
-    boolean isOwn(String key, long modifiedIndex);
+    boolean isOwn(Key key, long modifiedIndex);
 
     /** The member that the page reads from, or read from last; before that the first given endpoint. */
     default Endpoint endpoint() {
@@ -50,13 +50,13 @@ public interface ShownCluster {
     }
 
     /** Whether there is a directory of this name, as far as the tree knows. */
-    default boolean isDirectory(String path) {
+    default boolean isDirectory(Key path) {
         return keys().isDirectory(path);
     }
 
     /** The directory that is chosen, or the one that holds the chosen key. */
-    default String chosenDirectory() {
-        String path = keys().selectedProperty().get().orElse(keys().top());
-        return isDirectory(path) ? path : KeyPaths.parent(path);
+    default Key chosenDirectory() {
+        Key path = keys().selectedProperty().get().orElse(keys().top());
+        return isDirectory(path) ? path : path.parent();
     }
 }

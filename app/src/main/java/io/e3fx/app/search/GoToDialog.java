@@ -10,7 +10,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,7 +52,7 @@ public final class GoToDialog extends RequestDialog {
                 button(page.text("goTo.action"), ButtonBar.ButtonData.OK_DONE),
                 button(page.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.open = open;
-        marked = bookmarks.pathsProperty().get().stream().map(KeyNames::text).toList();
+        marked = bookmarks.pathsProperty().get().stream().map(Key::toString).toList();
         top = String.valueOf(page.cluster().session().access().separator());
         KeyTree known = page.cluster().keys().treeProperty().get();
         cluster = new PathNames(known, keys, page.cluster().session().access());

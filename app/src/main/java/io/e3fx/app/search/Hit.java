@@ -1,6 +1,7 @@
 package io.e3fx.app.search;
 
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * @param lease the ID of its v3 lease; 0: none
  */
 public record Hit(
-        String key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modifiedIndex) {
+        Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modifiedIndex) {
 
     /** The same with its new time; absent when it has none any more. */
     Optional<Hit> after(Event change) {

@@ -5,9 +5,9 @@ import io.e3fx.app.keys.KeyTree;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +45,7 @@ final class PathNames {
     private List<String> names(String start) {
         char separator = connection.separator();
         int last = start.lastIndexOf(separator) + 1;
-        String directory = connection.path(start.substring(0, last));
+        Key directory = connection.path(start.substring(0, last));
         Found found = new Found(start.toLowerCase(Locale.ROOT), separator);
         try {
             Optional<Children> children = known.directory(directory).map(KeyTree.Directory::children);
@@ -81,10 +81,10 @@ final class PathNames {
             this.separator = separator;
         }
 
-        void add(String key, boolean isDirectory) {
-            String name = KeyNames.text(key);
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (lower.startsWith(start) || lower.startsWith(separator + start)) {
+        void add(Key key, boolean isDirectory) {
+            String name = key.toString();
+            String lower = key.bytes().text().toLowerCase(Locale.ROOT);
+            if (name.startsWith(start) || lower.startsWith(start) || lower.startsWith(separator + start)) {
                 names.add(isDirectory ? name + separator : name);
                 if (names.size() == MOST) {
                     throw new EnoughException();

@@ -1,11 +1,11 @@
 package io.e3fx.app.search;
 
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.ValueSize;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.app.text.TimedPattern;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,14 +45,14 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     static final class TooSlowException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private final String key;
+        private final transient Key key;
 
-        TooSlowException(String key) {
-            super(key, null, false, false);
+        TooSlowException(Key key) {
+            super(key.toString(), null, false, false);
             this.key = key;
         }
 
-        String key() {
+        Key key() {
             return key;
         }
     }
@@ -90,13 +90,13 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         }
         boolean isLarge = filter.leastBytes() == 0
                 || node.value()
-                        .filter(value -> ValueSize.of(value).byteCount() >= filter.leastBytes())
+                        .filter(value -> value.size() >= filter.leastBytes())
                         .isPresent();
         if (!isLarge) {
             return Optional.empty();
         }
         if (words.isEmpty() || (place != Place.VALUES && isInName(node))) {
-            return Optional.of(Hit.of(node, TreeEntry.glance(readable(node))));
+            return Optional.of(Hit.of(node, glance(node)));
         }
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();
@@ -108,7 +108,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
 
     /** Words with a separator are looked for in the whole name, so they must end in its last part: what is below is not meant. */
     private boolean isInName(KeyNode node) {
-        String name = KeyNames.text(node.key());
+        String name = node.key().bytes().text();
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
         return on(node, name, matcher -> {
                     while (matcher.find()) {
@@ -129,10 +129,16 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return matcher.find() ? OptionalInt.of(matcher.start()) : OptionalInt.empty();
     }
 
+    private static String glance(KeyNode node) {
+        return node.value().map(ByteKind::of).filter(ByteKind.OTHER::equals).isPresent()
+                ? ""
+                : TreeEntry.glance(readable(node));
+    }
+
     /** Its value as the window shows it, if that is a text. */
     private static String readable(KeyNode node) {
-        String value = node.value().orElse("");
-        return ByteKind.of(value) == ByteKind.OTHER ? value : ByteKind.readable(value);
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        return ByteKind.of(value) == ByteKind.OTHER ? value.text() : ByteKind.readable(value);
     }
 
     private static String excerpt(String value, int start) {

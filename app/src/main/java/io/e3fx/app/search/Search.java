@@ -2,6 +2,7 @@ package io.e3fx.app.search;
 
 import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ final class Search implements Listing {
         record Full() implements End {}
 
         /** The expression does not come to an end at this key. */
-        record TooSlow(String key) implements End {}
+        record TooSlow(Key key) implements End {}
 
         /** The rest could not be read. */
         record Failed(Problem problem) implements End {}
@@ -47,7 +48,7 @@ final class Search implements Listing {
 
     private final Query query;
     private final Consumer<? super News> listener;
-    private final Set<String> found = new HashSet<>();
+    private final Set<Key> found = new HashSet<>();
     private long lookedCount;
 
     Search(Query query, Consumer<? super News> listener) {
@@ -56,7 +57,7 @@ final class Search implements Listing {
     }
 
     /** Looks; waits for the answers. Interruption ends it. */
-    End run(KeyScan keys, String directory) throws InterruptedException {
+    End run(KeyScan keys, Key directory) throws InterruptedException {
         try {
             return switch (keys.read(directory, this)) {
                 case KeyScan.Result.Done(int refusedCount) -> new End.Done(refusedCount);

@@ -6,7 +6,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.text.TimedPattern;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -26,7 +26,7 @@ final class SearchForm extends VBox {
 
     private final Texts texts;
     private final HBox first;
-    private final String top;
+    private final Key top;
     private final Consumer<SearchInput> search;
     private final TextField words = new TextField();
     private final ToggleButton matchesCase;
@@ -38,7 +38,7 @@ final class SearchForm extends VBox {
     private final Button directory;
     private final Button start;
     private final Button stop;
-    private String below;
+    private Key below;
 
     /**
      * An empty form.
@@ -46,7 +46,7 @@ final class SearchForm extends VBox {
      * @param top the directory that has all keys of the page
      * @param search is handed what was filled in
      */
-    SearchForm(Texts texts, String top, Consumer<SearchInput> search, Runnable stopping) {
+    SearchForm(Texts texts, Key top, Consumer<SearchInput> search, Runnable stopping) {
         this.texts = texts;
         this.top = top;
         this.below = top;
@@ -86,9 +86,9 @@ final class SearchForm extends VBox {
     }
 
     /** Asks what is looked for below this directory. */
-    void ask(String next) {
+    void ask(Key next) {
         below = next;
-        directory.setText(texts.get("search.below", KeyNames.text(next)));
+        directory.setText(texts.get("search.below", next.toString()));
         Nodes.show(directory, !next.equals(top));
         words.requestFocus();
         words.selectAll();

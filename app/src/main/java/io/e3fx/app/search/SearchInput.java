@@ -1,6 +1,7 @@
 package io.e3fx.app.search;
 
 import io.e3fx.app.text.TimedPattern;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param words empty: any keys
  */
 record SearchInput(
-        String directory,
+        Key directory,
         String words,
         TimedPattern.Case caseRule,
         TimedPattern.Kind kind,

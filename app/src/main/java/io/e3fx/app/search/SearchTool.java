@@ -11,7 +11,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.Session;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.util.List;
 
@@ -73,23 +73,23 @@ public final class SearchTool implements SearchView.Actions, Tool {
                         () -> page.cluster().keys().selectedProperty().get().ifPresent(this::mark));
     }
 
-    private void mark(String path) {
+    private void mark(Key path) {
         boolean isDone = bookmarks.toggle(path);
         boolean isMarked = bookmarks.pathsProperty().get().contains(path);
         if (isDone) {
-            page.host().toast(page.text(isMarked ? "bookmark.set" : "bookmark.removed", KeyNames.text(path)));
+            page.host().toast(page.text(isMarked ? "bookmark.set" : "bookmark.removed", path.toString()));
         } else {
             page.host().warn(page.text("bookmark.most", MarkedKeys.MOST));
         }
     }
 
-    private void ask(ToolPanes panes, String directory) {
+    private void ask(ToolPanes panes, Key directory) {
         panes.open(ID);
         view.ask(directory);
     }
 
     @Override
-    public void open(String key) {
+    public void open(Key key) {
         page.cluster().keys().reveal(key);
     }
 
@@ -99,23 +99,23 @@ public final class SearchTool implements SearchView.Actions, Tool {
     }
 
     @Override
-    public void delete(List<String> keys) {
+    public void delete(List<Key> keys) {
         operations.deleteAll(keys);
     }
 
     @Override
-    public void changeTime(List<String> keys) {
+    public void changeTime(List<Key> keys) {
         operations.askTime(keys);
     }
 
     /** Quietly: the values stay with the cluster, and no watcher wakes. */
     @Override
-    public void extend(List<String> keys, Duration more) {
+    public void extend(List<Key> keys, Duration more) {
         operations.changeTime(keys, new TtlRun.Change.Longer(more), TtlRun.Notice.QUIET);
     }
 
     @Override
-    public void keepForever(List<String> keys) {
+    public void keepForever(List<Key> keys) {
         operations.changeTime(keys, new TtlRun.Change.Forever(), TtlRun.Notice.TELL);
     }
 

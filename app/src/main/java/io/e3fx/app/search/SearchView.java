@@ -11,7 +11,7 @@ import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,22 +46,22 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     /** What the pane asks of the page around it. */
     public interface Actions {
         /** Shows a key or directory. */
-        void open(String key);
+        void open(Key key);
 
         /** Puts a text on the clipboard and says so. */
         void copy(String text);
 
         /** Asks whether to remove these keys and directories. */
-        void delete(List<String> keys);
+        void delete(List<Key> keys);
 
         /** Asks how long these shall live. */
-        void changeTime(List<String> keys);
+        void changeTime(List<Key> keys);
 
         /** Lets these live longer than now. */
-        void extend(List<String> keys, Duration more);
+        void extend(List<Key> keys, Duration more);
 
         /** Lets these live for ever. */
-        void keepForever(List<String> keys);
+        void keepForever(List<Key> keys);
     }
 
     /** So the names of the columns are seen whole in a small window. */
@@ -135,7 +135,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     }
 
     /** Asks what is looked for below this directory. */
-    public void ask(String directory) {
+    public void ask(Key directory) {
         form.ask(directory);
     }
 
@@ -146,13 +146,13 @@ public final class SearchView extends BorderPane implements AutoCloseable {
 
     /** Takes what the watch tells. What is chosen stays so where its place in the list changes with its time. */
     public void accept(List<WatchUpdate> updates) {
-        Set<String> before = Set.copyOf(chosen());
+        Set<Key> before = Set.copyOf(chosen());
         if (model.accept(updates)) {
             reselect(before);
         }
     }
 
-    private void reselect(Set<String> keys) {
+    private void reselect(Set<Key> keys) {
         if (!keys.isEmpty()) {
             table.getSelectionModel().clearSelection();
             table.getItems().stream()
@@ -183,7 +183,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         table.setAccessibleText(texts.get("search.accessible"));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        TableColumn<Hit, Hit> key = column("key", 380, hit -> KeyNames.text(hit.key()), Comparator.comparing(Hit::key));
+        TableColumn<Hit, Hit> key = column("key", 380, hit -> hit.key().toString(), Comparator.comparing(Hit::key));
         key.setCellFactory(_ -> new KeyCell());
         table.getColumns().add(key);
         table.getColumns().add(timeLeft);
@@ -239,7 +239,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         return Nodes.shownWhen(button, timeLeft.visibleProperty());
     }
 
-    private List<String> chosen() {
+    private List<Key> chosen() {
         return table.getSelectionModel().getSelectedItems().stream()
                 .map(Hit::key)
                 .toList();
@@ -251,8 +251,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
                 "\n",
                 table.getSelectionModel().getSelectedItems().stream()
                         .map(hit -> hit.excerpt().isEmpty()
-                                ? KeyNames.text(hit.key())
-                                : KeyNames.text(hit.key()) + "\t" + hit.excerpt())
+                                ? hit.key().text()
+                                : hit.key().text() + "\t" + hit.excerpt())
                         .toList()));
     }
 
@@ -283,7 +283,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     /** Writes the texts anew. With new cells a click that is under way would be lost. */
     private void tick() {
         model.tick(update -> {
-            Set<String> before = Set.copyOf(chosen());
+            Set<Key> before = Set.copyOf(chosen());
             update.run();
             reselect(before);
         });
@@ -323,7 +323,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
                     case Search.End.Done(int refused) when refused == 0 -> Optional.empty();
                     case Search.End.Done(int refused) -> Optional.of(texts.get("search.refused", refused));
                     case Search.End.Full _ -> Optional.of(texts.get("search.full"));
-                    case Search.End.TooSlow(String key) -> Optional.of(texts.get("search.tooSlow", KeyNames.text(key)));
+                    case Search.End.TooSlow(Key key) -> Optional.of(texts.get("search.tooSlow", key.toString()));
                     case Search.End.Failed(var why) -> Optional.of(sentences.apply(why));
                 };
         };
@@ -348,7 +348,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         private final IconView glyph = new IconView(Icon.KEY);
 
         KeyCell() {
-            super(hit -> KeyNames.text(hit.key()));
+            super(hit -> hit.key().toString());
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.e3fx.app.search;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.keys.UnknownTtls;
 import io.e3fx.app.search.Search.End;
 import io.e3fx.app.search.Search.News;
@@ -10,6 +9,7 @@ import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     private final KeyScan keys;
-    private final String top;
+    private final Key top;
     private final char separator;
     private final Background background;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
@@ -64,7 +64,7 @@ public final class SearchViewModel implements AutoCloseable {
      * @param top the directory that has all keys of the page
      * @param separator what separates the names in keys
      */
-    public SearchViewModel(KeyScan keys, String top, char separator, Background background) {
+    public SearchViewModel(KeyScan keys, Key top, char separator, Background background) {
         this.keys = keys;
         this.top = top;
         this.separator = separator;
@@ -72,7 +72,7 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     /** The directory that has all keys of the page. */
-    String top() {
+    Key top() {
         return top;
     }
 
@@ -98,7 +98,7 @@ public final class SearchViewModel implements AutoCloseable {
      * @return whether something else is listed now
      */
     boolean accept(List<WatchUpdate> updates) {
-        Map<String, Event> changes = new HashMap<>();
+        Map<Key, Event> changes = new HashMap<>();
         for (WatchUpdate update : updates) {
             if (openedIndex == 0 && update instanceof WatchUpdate.Live live) {
                 openedIndex = live.etcdIndex();
@@ -138,8 +138,8 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     /** A directory takes with it what is in it; of that nothing is told. */
-    private static Optional<Hit> after(Map<String, Event> changes, Hit hit) {
-        boolean isGone = KeyPaths.ancestors(hit.key()).stream()
+    private static Optional<Hit> after(Map<Key, Event> changes, Hit hit) {
+        boolean isGone = hit.key().ancestors().stream()
                 .map(changes::get)
                 .anyMatch(above -> above != null && above.action().isRemoval());
         Optional<Hit> there = isGone ? Optional.empty() : Optional.of(hit);

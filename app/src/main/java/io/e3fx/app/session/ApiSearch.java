@@ -44,7 +44,7 @@ public final class ApiSearch {
 
     private static Answer ask(ClusterAccess access) throws InterruptedException {
         try (ClusterClient client = access.client(access.options())) {
-            Optional<KeyNode> first = FirstChild.of(client, access.startToAsk());
+            Optional<KeyNode> first = FirstChild.of(client, access.start());
             return new Answer.Serves(first.isPresent());
         } catch (RefusedException refused) {
             // The API is on, and wants a user.

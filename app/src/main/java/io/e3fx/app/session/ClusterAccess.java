@@ -2,16 +2,17 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.client.v3.KeyNames;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -31,20 +32,17 @@ import javax.net.ssl.SSLContext;
  * @param start the directory in which keys are shown and watched; the root shows all
  * @param api which keys are shown
  * @param cautions what the window is careful about
- * @param separator what separates the names in keys of the v3 API, one of {@link KeyNames#SEPARATORS}
+ * @param separator what separates the names in keys of the v3 API, one of {@link Key#SEPARATORS}
  */
 public record ClusterAccess(
         List<Endpoint> endpoints,
         Optional<Credentials> credentials,
         Optional<Tls> tls,
         AddressMap addresses,
-        String start,
+        Key start,
         ApiVersion api,
         Set<WriteCaution> cautions,
         char separator) {
-
-    /** The directory of all keys. */
-    public static final String ROOT = "/";
 
     /** Files for TLS, and what was read from them. */
     public record Tls(TlsFiles files, SSLContext context, Optional<String> commonName) {
@@ -66,15 +64,12 @@ public record ClusterAccess(
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException("a connection needs an address");
         }
-        if (!start.equals(ROOT) && (!start.startsWith("/") || start.endsWith("/"))) {
-            throw new IllegalArgumentException("not a directory: " + start);
-        }
     }
 
     /** A connection that shows all keys of the v2 API. */
     public ClusterAccess(
             List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
-        this(endpoints, credentials, tls, addresses, ROOT, ApiVersion.V2, Set.of(), KeyNames.SLASH);
+        this(endpoints, credentials, tls, addresses, Key.ROOT, ApiVersion.V2, Set.of(), Key.SLASH);
     }
 
     /** A connection without a user and without certificates of its own. */
@@ -88,7 +83,7 @@ public record ClusterAccess(
     }
 
     /** The same, starting at another directory. */
-    public ClusterAccess startingAt(String directory) {
+    public ClusterAccess startingAt(Key directory) {
         return new ClusterAccess(endpoints, credentials, tls, addresses, directory, api, cautions, separator);
     }
 
@@ -102,11 +97,11 @@ public record ClusterAccess(
      * because the cluster refuses those above as a whole.
      */
     public ClusterAccess as(Credentials who, Accounts accounts) {
-        String directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
+        Key directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
         return new ClusterAccess(endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator);
     }
 
-    private String readable(String user, Accounts accounts) {
+    private Key readable(String user, Accounts accounts) {
         List<Role> roles = accounts.user(user).stream()
                 .flatMap(known -> known.roles().stream())
                 .flatMap(role -> accounts.role(role).stream())
@@ -114,15 +109,13 @@ public record ClusterAccess(
         List<String> directories = roles.stream()
                 .flatMap(role -> role.permissions().stream())
                 .filter(permission -> permission.access() != Permission.Access.WRITE)
-                .flatMap(permission -> permission.keys() instanceof Permission.Keys.Prefix(String prefix)
-                        ? Stream.of(prefix)
+                .flatMap(permission -> permission.keys() instanceof Permission.Keys.Prefix(Bytes prefix)
+                        ? Stream.of(prefix.text())
                         : Stream.empty())
-                .filter(prefix -> prefix.endsWith(ROOT))
+                .filter(prefix -> prefix.endsWith("/"))
                 .toList();
-        boolean isFree = roles.isEmpty() || directories.contains(ROOT) || directories.isEmpty();
-        return isFree
-                ? start
-                : directories.getFirst().substring(0, directories.getFirst().length() - 1);
+        boolean isFree = roles.isEmpty() || directories.contains("/") || directories.isEmpty();
+        return isFree ? start : Key.of(directories.getFirst().replaceFirst("/$", ""));
     }
 
     /** The same with one more caution. */
@@ -135,23 +128,22 @@ public record ClusterAccess(
     /** The separator of the names in keys; in the v2 API always a slash. */
     @Override
     public char separator() {
-        return api == ApiVersion.V2 ? KeyNames.SLASH : separator;
+        return api == ApiVersion.V2 ? Key.SLASH : separator;
     }
 
     /** The path of a key or directory as a person types it; a separator at the end is dropped. */
-    public String path(String typed) {
-        String name = api == ApiVersion.V2 ? (ROOT + typed.strip()).replaceAll("/+", ROOT) : typed.strip();
-        if (name.isEmpty() || name.equals(ROOT)) {
-            return ROOT;
-        }
-        boolean isOpen = name.length() > 1 && name.charAt(name.length() - 1) == separator();
-        return KeyNames.path(isOpen ? name.substring(0, name.length() - 1) : name, separator());
+    public Key path(String typed) {
+        Key key = Key.parse(typed, separator());
+        return api == ApiVersion.V2 && key.bytes().isText()
+                ? Key.of(("/" + key.bytes().text()).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
+                : key;
     }
 
     /** The user and the address, in short. */
     public String title() {
         String address = endpoints.getFirst().authority();
-        String place = start.equals(ROOT) ? address : address + KeyNames.seen(start);
+        String place =
+                start.isRoot() ? address : address + (start.bytes().indexOf(Key.SLASH, 0) == 0 ? "" : "/") + start;
         String whole = credentials.map(who -> who.user() + "@" + place).orElse(place);
         return api == ApiVersion.V2 ? whole : whole + " " + api;
     }
@@ -177,7 +169,7 @@ public record ClusterAccess(
      * {@code /app/}, but not {@code /app}.
      */
     String startToAsk() {
-        return start.equals(ROOT) ? start : start + "/";
+        return start.bytes().text() + "/";
     }
 
     /** How the clients of one connection ask: the cluster that answers first is theirs. */

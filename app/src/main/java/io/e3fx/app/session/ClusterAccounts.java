@@ -42,7 +42,7 @@ public final class ClusterAccounts {
      */
     public static Optional<Problem> refusal(ClusterAccess access) throws InterruptedException {
         try (ClusterClient client = access.client(access.options())) {
-            var _ = FirstChild.of(client, access.startToAsk());
+            var _ = FirstChild.of(client, access.start());
             return Optional.empty();
         } catch (EtcdException failure) {
             return Optional.of(Problem.of(failure))

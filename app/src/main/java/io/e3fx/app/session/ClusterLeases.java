@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
 import java.time.Duration;
@@ -85,7 +86,7 @@ public final class ClusterLeases {
     }
 
     /** The lease of a key; absent when it has none, or none that the user may see. */
-    public Optional<Lease> ofKey(String key) throws InterruptedException {
+    public Optional<Lease> ofKey(Key key) throws InterruptedException {
         return Result.of(() -> polls.ofKey(key)) instanceof Result.Done<Optional<Lease>>(var lease)
                 ? lease
                 : Optional.empty();

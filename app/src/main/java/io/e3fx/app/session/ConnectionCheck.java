@@ -233,7 +233,8 @@ public final class ConnectionCheck {
 
     private ConnectionFinding stranger() {
         return access.credentials()
-                .<ConnectionFinding>map(user -> new ConnectionFinding.WrongUser(user.user(), access.start()))
+                .<ConnectionFinding>map(user -> new ConnectionFinding.WrongUser(
+                        user.user(), access.start().toString()))
                 .orElseGet(ConnectionFinding.NeedsUser::new);
     }
 
@@ -246,10 +247,12 @@ public final class ConnectionCheck {
         try {
             String start = access.startToAsk();
             RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));
-            if (reply.status() == NOT_FOUND && !start.equals(ClusterAccess.ROOT)) {
-                reply = client.send(RawRequest.of("HEAD", KEYS + ClusterAccess.ROOT));
+            if (reply.status() == NOT_FOUND && !access.start().isRoot()) {
+                reply = client.send(RawRequest.of("HEAD", KEYS + "/"));
                 if (reply.status() != NOT_FOUND) {
-                    return failed(CheckStep.KEYS, new ConnectionFinding.NoStart(access.start()));
+                    return failed(
+                            CheckStep.KEYS,
+                            new ConnectionFinding.NoStart(access.start().toString()));
                 }
             }
             return switch (reply.status()) {

@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.WriteRule;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +32,7 @@ public final class ConnectionWriteRule implements WriteRule {
     }
 
     /** Where Kubernetes keeps its keys. */
-    private static final String REGISTRY = "/registry/";
+    private static final Key REGISTRY = Key.of("/registry");
 
     private final AtomicReference<State> state;
     private final Supplier<ClusterClient> client;

@@ -1,35 +1,23 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.ErrorCode;
-import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Write;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** The keys of one cluster through its client. Thread-safe. */
 final class EtcdKeys implements KeyAccess, RetryingKeys.History {
 
     private static final String INTERRUPTED = "the window closed the connection";
-
-    /** The v2 API would put question marks in the place of such bytes. */
-    private static final EtcdError NO_TEXT = new EtcdError(
-            400,
-            OptionalInt.empty(),
-            "the v2 API has no keys and values with bytes that are no text",
-            Optional.empty(),
-            OptionalLong.empty());
 
     private final ClusterClient client;
     private final ClusterAccess access;
@@ -54,12 +42,12 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
     }
 
     @Override
-    public List<Event> since(String key, long index) throws EtcdException, InterruptedException {
+    public List<Event> since(Key key, long index) throws EtcdException, InterruptedException {
         return client.changes(key, index);
     }
 
     @Override
-    public ReadResult list(String directory, Listing listing) {
+    public ReadResult list(Key directory, Listing listing) {
         if (!directory.equals(access.start())) {
             return read(() -> client.list(directory, listing));
         }
@@ -68,16 +56,12 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
             if (client.refreshPermissions()) {
                 permissionsChanged.run();
             }
-            return client.list(access.startToAsk(), listing);
+            return client.list(directory, listing);
         });
     }
 
     @Override
     public WriteResult write(Write write) {
-        boolean isText = !ByteText.isBinary(write.key()) && !ByteText.isBinary(write.value());
-        if (access.api() == ApiVersion.V2 && !isText) {
-            return new WriteResult.NotDone(new Problem.Refused(NO_TEXT));
-        }
         return write(() -> client.write(write));
     }
 
@@ -90,7 +74,10 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
             // A key with lost bytes in its name exists, but nobody can ask for it.
             return problem instanceof Problem.Refused(var error)
                             && error.is(ErrorCode.KEY_NOT_FOUND)
-                            && !error.cause().map(LostBytes::areIn).orElse(false)
+                            && !error.cause()
+                                    .map(Bytes::of)
+                                    .map(LostBytes::areIn)
+                                    .orElse(false)
                     ? new ReadResult.Missing(error.etcdIndex().orElse(0))
                     : new ReadResult.Failed(problem);
         } catch (InterruptedException _) {

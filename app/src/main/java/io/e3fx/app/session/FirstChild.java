@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.Optional;
@@ -16,7 +17,7 @@ final class FirstChild extends RuntimeException implements Listing {
         super("one is enough", null, false, false);
     }
 
-    static Optional<KeyNode> of(ClusterClient client, String directory) throws EtcdException, InterruptedException {
+    static Optional<KeyNode> of(ClusterClient client, Key directory) throws EtcdException, InterruptedException {
         FirstChild found = new FirstChild();
         try {
             client.list(directory, found);

@@ -1,6 +1,8 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
@@ -31,7 +33,7 @@ public interface KeyAccess {
     };
 
     /** Reads a key, or a directory without its children. */
-    default ReadResult read(String key) {
+    default ReadResult read(Key key) {
         return list(key, NOTHING);
     }
 
@@ -39,7 +41,7 @@ public interface KeyAccess {
      * Reads a key, or a directory, whose children it hands over as they come in, because there may be very many. May be
      * interrupted; an exception of the listing ends the reading too, and comes out.
      */
-    ReadResult list(String directory, Listing listing);
+    ReadResult list(Key directory, Listing listing);
 
     /** Changes keys. All writes go through this method, so that a wrapper sees them all. */
     WriteResult write(Write write);
@@ -59,12 +61,12 @@ public interface KeyAccess {
      *
      * @param ttl how long it shall live from now; a compare-and-swap without one makes the key permanent
      */
-    default WriteResult save(String key, String value, Ttl ttl, long prevModifiedIndex) {
+    default WriteResult save(Key key, Bytes value, Ttl ttl, long prevModifiedIndex) {
         return write(new Write.Swap(key, value, ttl, Condition.prevIndex(prevModifiedIndex)));
     }
 
     /** Makes a key that must not exist yet. */
-    default WriteResult create(String key, String value, Ttl ttl) {
+    default WriteResult create(Key key, Bytes value, Ttl ttl) {
         return write(new Write.Create(key, value, ttl));
     }
 
@@ -73,7 +75,7 @@ public interface KeyAccess {
      *
      * @param lease 0 if it had none
      */
-    default WriteResult restore(String key, String value, long lease) {
+    default WriteResult restore(Key key, Bytes value, long lease) {
         WriteResult result = create(key, value, lease == 0 ? Ttl.NONE : new Ttl.OnLease(lease));
         return result.isLeaseGone() ? create(key, value, Ttl.NONE) : result;
     }

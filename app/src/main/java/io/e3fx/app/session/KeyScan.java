@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.SubtreeListing;
@@ -48,17 +49,16 @@ public final class KeyScan {
      *
      * @param listing told all keys and directories; some of them come twice when a member fails
      */
-    public Result read(String directory, Listing listing) throws InterruptedException {
+    public Result read(Key directory, Listing listing) throws InterruptedException {
         return pages.isPresent() ? readPages(pages.get(), directory, listing) : readDirectories(directory, listing);
     }
 
     /** Reads one key. */
-    public ReadResult readOne(String key) {
+    public ReadResult readOne(Key key) {
         return keys.read(key);
     }
 
-    private static Result readPages(SubtreeListing pages, String directory, Listing listing)
-            throws InterruptedException {
+    private static Result readPages(SubtreeListing pages, Key directory, Listing listing) throws InterruptedException {
         try {
             var _ = pages.listAll(directory, listing);
             return new Result.Done(0);
@@ -67,9 +67,9 @@ public final class KeyScan {
         }
     }
 
-    private Result readDirectories(String directory, Listing listing) throws InterruptedException {
+    private Result readDirectories(Key directory, Listing listing) throws InterruptedException {
         listing.begin();
-        Deque<String> unread = new ArrayDeque<>();
+        Deque<Key> unread = new ArrayDeque<>();
         unread.push(directory);
         int refusedCount = 0;
         while (!unread.isEmpty()) {
@@ -95,7 +95,7 @@ public final class KeyScan {
      *
      * @param directories those that are in it
      */
-    private record Inside(Listing all, List<String> directories) implements Listing {
+    private record Inside(Listing all, List<Key> directories) implements Listing {
 
         @Override
         public void begin() {

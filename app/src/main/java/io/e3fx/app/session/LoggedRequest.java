@@ -1,11 +1,10 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -59,7 +58,7 @@ public record LoggedRequest(
     public String target() {
         Matcher key = KEY.matcher(request.bodyText().orElse(""));
         return request.path().startsWith("/v3/") && key.find()
-                ? request.target() + " " + ByteText.of(Base64.getDecoder().decode(key.group(1)))
+                ? request.target() + " " + Bytes.ofBase64(key.group(1))
                 : request.target();
     }
 

@@ -1,5 +1,7 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Bytes;
+
 /**
  * Members replace bytes that are no UTF-8 by U+FFFD when they answer: what they were can not be read, and writing the
  * answer back destroys them. Stateless.
@@ -11,7 +13,7 @@ public final class LostBytes {
     private LostBytes() {}
 
     /** Whether the value has characters that may stand for lost bytes. */
-    public static boolean areIn(String value) {
-        return value.indexOf(REPLACEMENT) >= 0;
+    public static boolean areIn(Bytes value) {
+        return value.text().indexOf(REPLACEMENT) >= 0 && value.isText();
     }
 }

@@ -221,7 +221,7 @@ final class MemberPoll implements Runnable {
     /** An answer with the member's indexes. One that refuses the user's question is up all the same. */
     private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws EtcdException, InterruptedException {
         try {
-            return member.exists(access.startToAsk());
+            return member.exists(access.start());
         } catch (RefusedException _) {
             return stats;
         }

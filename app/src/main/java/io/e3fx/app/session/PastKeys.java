@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
@@ -50,7 +51,7 @@ public final class PastKeys {
     }
 
     /** The versions of a key, newest first, without the values before. The last is the one that the searched revisions begin with. */
-    public Result versions(String key, long maxRevisions) throws InterruptedException {
+    public Result versions(Key key, long maxRevisions) throws InterruptedException {
         Newest<Long> newest = new Newest<>();
         try {
             Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
@@ -78,7 +79,7 @@ public final class PastKeys {
 
     /** All changes of a key or directory, each with the value before it. */
     public Result changes(Watch place, long maxRevisions) throws InterruptedException {
-        Newest<Map.Entry<Long, String>> newest = new Newest<>();
+        Newest<Map.Entry<Long, Key>> newest = new Newest<>();
         try {
             return newest.found(history.past(
                     place.key(),
@@ -91,8 +92,8 @@ public final class PastKeys {
     }
 
     /** The last removal of each key at or below a path that does not exist now, with the value before it. */
-    public Result deleted(String path, long maxRevisions) throws InterruptedException {
-        Newest<String> newest = new Newest<>();
+    public Result deleted(Key path, long maxRevisions) throws InterruptedException {
+        Newest<Key> newest = new Newest<>();
         try {
             return newest.found(history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
                 newest.remove(event.node().key());

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import java.util.function.Function;
@@ -44,7 +45,7 @@ public final class ProblemTexts implements Function<Problem, String> {
         }
         return switch (error.errorCode().getAsInt()) {
             case ErrorCode.KEY_NOT_FOUND ->
-                texts.get(LostBytes.areIn(cause) ? "problem.100.name" : "problem.100", cause);
+                texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.100.name" : "problem.100", cause);
             case ErrorCode.COMPARE_FAILED -> texts.get("problem.101");
             case ErrorCode.NOT_A_FILE -> texts.get("problem.102", cause);
             case ErrorCode.NOT_A_DIRECTORY -> texts.get("problem.104", cause);

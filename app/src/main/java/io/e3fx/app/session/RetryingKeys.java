@@ -1,12 +1,13 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class RetryingKeys implements KeyAccess {
         long newestIndex();
 
         /** The changes of a key from this index on, oldest first, up to now. */
-        List<Event> since(String key, long index) throws EtcdException, InterruptedException;
+        List<Event> since(Key key, long index) throws EtcdException, InterruptedException;
     }
 
     /** Elections take seconds; a member that is started again takes longer. */
@@ -53,7 +54,7 @@ final class RetryingKeys implements KeyAccess {
     }
 
     @Override
-    public ReadResult list(String directory, Listing listing) {
+    public ReadResult list(Key directory, Listing listing) {
         Attempts attempts = new Attempts();
         while (true) {
             ReadResult result = keys.list(directory, listing);
@@ -107,7 +108,7 @@ final class RetryingKeys implements KeyAccess {
     }
 
     /** A guarded directory delete is atomic: it is done if no key is left that existed at its revision. */
-    private Past pastDeletion(String directory, long maxRevision) {
+    private Past pastDeletion(Key directory, long maxRevision) {
         KeyNode node =
                 new KeyNode(directory, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
         Past done = new Past.Done(new Event(Action.DELETE, node, Optional.empty()));
@@ -125,7 +126,7 @@ final class RetryingKeys implements KeyAccess {
     }
 
     private Past past(Write write, long since, Attempts attempts) {
-        if (write instanceof Write.DeleteTree(String directory, OptionalLong maxRevision) && maxRevision.isPresent()) {
+        if (write instanceof Write.DeleteTree(Key directory, OptionalLong maxRevision) && maxRevision.isPresent()) {
             return pastDeletion(directory, maxRevision.getAsLong());
         }
         while (true) {
@@ -174,7 +175,7 @@ final class RetryingKeys implements KeyAccess {
 
     /** Whether this write may have made the event; another write with the same event is as good. */
     private static boolean isOf(Write write, Event event) {
-        if (!KeyNames.text(event.node().key()).equals(KeyNames.text(write.key()))) {
+        if (!event.node().key().bytes().equals(write.key().bytes())) {
             return false;
         }
         return switch (write) {
@@ -190,7 +191,7 @@ final class RetryingKeys implements KeyAccess {
         };
     }
 
-    private static boolean isMade(Event event, String value) {
+    private static boolean isMade(Event event, Bytes value) {
         return !event.action().isRemoval() && event.node().value().equals(Optional.of(value));
     }
 

@@ -77,7 +77,7 @@ public final class Session implements AutoCloseable {
                         access.anyCluster().withWriting(writeRule).withListener(actions));
         this.executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("session-", 0).factory());
-        this.watch = new WatchLoop(client, access.startToAsk(), feed, clock);
+        this.watch = new WatchLoop(client, access.start(), feed, clock);
         this.keys = new EtcdKeys(client, access, cluster, watch::restart);
         this.poll = new MemberPoll(pollClient, access, executor, clock, members, this::use);
     }

@@ -1,7 +1,6 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.KeyNode;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -33,10 +32,6 @@ public record Subtree(List<KeyNode> nodes) {
 
     /** How large the value is, in UTF-8; nothing for a directory. */
     public static long valueBytes(KeyNode node) {
-        return node.value().map(value -> (long) utf8Length(value)).orElse(0L);
-    }
-
-    private static int utf8Length(String value) {
-        return value.getBytes(StandardCharsets.UTF_8).length;
+        return node.value().map(value -> (long) value.size()).orElse(0L);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.ArrayDeque;
@@ -66,12 +67,12 @@ public final class SubtreeReader {
      * @param isCancelled asked before each request and while an answer comes in
      * @param progress told how many nodes are read
      */
-    public Result read(String path, BooleanSupplier isCancelled, IntConsumer progress) {
+    public Result read(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
         List<KeyNode> nodes = new ArrayList<>();
-        Deque<String> unread = new ArrayDeque<>(List.of(path));
+        Deque<Key> unread = new ArrayDeque<>(List.of(path));
         long bytes = 0;
         while (!unread.isEmpty()) {
-            String next = unread.pop();
+            Key next = unread.pop();
             Inside inside = new Inside(isCancelled, nodes.size(), bytes);
             if (isCancelled.getAsBoolean()) {
                 return new Result.Cancelled();

@@ -1,6 +1,8 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -67,7 +69,7 @@ public final class TtlRequests {
     }
 
     /** Reads the paths until one has a TTL or a lease, {@link #MAX_PROBED_PATHS} at most. Blocks. */
-    public static Result<Expiring> firstExpiring(KeyAccess keys, List<String> paths) {
+    public static Result<Expiring> firstExpiring(KeyAccess keys, List<Key> paths) {
         int count = Math.min(paths.size(), MAX_PROBED_PATHS);
         for (int i = 0; i < count; i++) {
             ReadResult result = keys.read(paths.get(i));
@@ -92,7 +94,7 @@ public final class TtlRequests {
     private static Write withTtl(KeyNode node, Ttl ttl) {
         return node.isDirectory()
                 ? new Write.UpdateDirectory(node.key(), ttl)
-                : new Write.Swap(node.key(), node.value().orElse(""), ttl, same(node));
+                : new Write.Swap(node.key(), node.value().orElse(Bytes.EMPTY), ttl, same(node));
     }
 
     private static Condition same(KeyNode node) {

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.WatchStream;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
 
     private final ClusterClient client;
-    private final String directory;
+    private final Key directory;
     private final Consumer<? super WatchUpdate> sink;
     private final InstantSource clock;
     private volatile @Nullable WatchStream current;
@@ -36,7 +37,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private long nextIndex;
     private boolean isLive;
 
-    WatchLoop(ClusterClient client, String directory, Consumer<? super WatchUpdate> sink, InstantSource clock) {
+    WatchLoop(ClusterClient client, Key directory, Consumer<? super WatchUpdate> sink, InstantSource clock) {
         this.client = client;
         this.directory = directory;
         this.sink = sink;

@@ -6,10 +6,10 @@ import io.e3fx.app.editor.EditorView;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.keys.DirectoryView;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
@@ -87,11 +87,11 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     }
 
     private void show(EditState state) {
-        Optional<String> path = state.path();
+        Optional<Key> path = state.path();
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
         if (isDirectory || state.shown().filter(KeyNode::isDirectory).isPresent()) {
-            directory.show(path.orElse(KeyPaths.ROOT));
+            directory.show(path.orElse(Key.ROOT));
             setCenter(directory);
         } else {
             setCenter(editor);

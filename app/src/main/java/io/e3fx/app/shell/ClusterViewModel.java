@@ -28,6 +28,7 @@ import io.e3fx.app.tabs.KeyTabsViewModel;
 import io.e3fx.app.tabs.TabsSync;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -165,7 +166,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
-    public boolean isOwn(String key, long modifiedIndex) {
+    public boolean isOwn(Key key, long modifiedIndex) {
         return changes.ownActivity(key, modifiedIndex).isPresent();
     }
 

@@ -3,7 +3,9 @@ package io.e3fx.app.shell;
 import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +43,7 @@ final class FirstSteps {
 
     private static List<String> v2(RequestText member) {
         return List.of(
-                member.curl(KeyRequests.of(new Write.Set("/" + KEY, "world", Ttl.NONE))),
-                member.curl(KeyRequests.read("/" + KEY)));
+                member.curl(KeyRequests.of(new Write.Set(Key.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
+                member.curl(KeyRequests.read(Key.of("/" + KEY))));
     }
 }

@@ -4,7 +4,6 @@ import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.editor.EditorActions;
 import io.e3fx.app.history.HistoryCommands;
 import io.e3fx.app.keys.DirectoryView;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.operations.NewNodeDialog;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.operations.SampleKeys;
@@ -19,9 +18,12 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What can be done to the keys of one cluster; asks first where that is needed. Confined to the FX thread. */
 final class KeyCommands implements EditorActions, DirectoryView.Actions {
@@ -62,8 +64,8 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void open(String path) {
-        cluster.keys().reveal(KeyPaths.normalize(path));
+    public void open(Key path) {
+        cluster.keys().reveal(path);
     }
 
     @Override
@@ -72,12 +74,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void newKey(String directory) {
+    public void newKey(Key directory) {
         create(NewNodeDialog.Kind.KEY, directory);
     }
 
     @Override
-    public void newDirectory(String directory) {
+    public void newDirectory(Key directory) {
         if (api() == ApiVersion.V2) {
             create(NewNodeDialog.Kind.DIRECTORY, directory);
         } else {
@@ -86,7 +88,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void delete(String directory) {
+    public void delete(Key directory) {
         operations.deleteChosen();
     }
 
@@ -101,7 +103,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public void bringBack(String path) {
+    public void bringBack(Key path) {
         history.showDeleted(path);
     }
 
@@ -129,25 +131,34 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         });
     }
 
-    /** Opens what a person calls so. Where the API has keys without a slash in front, one is found when there is no other. */
+    /** Opens the key that was typed. If there is none, it opens one that differs only in quotes or in a leading slash. */
     void find(String typed) {
         ClusterAccess connection = cluster.session().access();
-        String text = KeyPaths.normalize(typed);
-        String path = connection.path(text);
-        String bare = connection.path(text.substring(1));
-        if (api() == ApiVersion.V2 || path.equals(KeyPaths.ROOT)) {
-            open(path);
+        Key parsed = connection.path(typed);
+        if (parsed.isRoot()) {
+            open(parsed);
             return;
         }
-        page.context()
-                .background()
-                .run(
-                        () -> access.read(path) instanceof ReadResult.Missing
-                                && access.read(bare) instanceof ReadResult.Found,
-                        isBare -> open(isBare ? bare : path));
+        Key literal = Key.of(Bytes.of(typed), connection.separator());
+        Key other = connection.path(typed.startsWith("/") ? typed.substring(1) : "/" + typed);
+        List<Key> candidates = (typed.equals(typed.strip())
+                        ? Stream.of(parsed, literal, other)
+                        : Stream.of(literal, parsed, other))
+                .distinct()
+                .toList();
+        page.context().background().run(() -> existing(candidates).orElse(parsed), this::open);
     }
 
-    private void create(NewNodeDialog.Kind kind, String directory) {
+    private Optional<Key> existing(List<Key> candidates) {
+        return candidates.size() == 1
+                ? Optional.empty()
+                : candidates.stream()
+                        .filter(key -> access.read(key) instanceof ReadResult.Found(KeyNode node, var _)
+                                && node.key().equals(key))
+                        .findFirst();
+    }
+
+    private void create(NewNodeDialog.Kind kind, Key directory) {
         if (!page.safeguard().mayWrite()) {
             return;
         }
@@ -158,7 +169,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         access,
                         page.context(),
                         path -> {
-                            page.host().toast(page.text("new.done", KeyNames.text(path)));
+                            page.host().toast(page.text("new.done", path.toString()));
                             open(path);
                         })
                 .show();

@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.tabs.OpenTabs;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public record KnownClusters(
      * @param bookmarks what a person comes back to
      * @param watched what a person is told of when somebody else changes it
      */
-    public record Marks(List<String> bookmarks, List<String> watched) {
+    public record Marks(List<Key> bookmarks, List<Key> watched) {
 
         /** Nothing. */
         static final Marks NONE = new Marks(List.of(), List.of());

@@ -4,8 +4,11 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.members.CardsVisibility;
+import io.e3fx.app.session.Format1;
 import io.e3fx.app.shell.KnownClusters.Marks;
 import io.e3fx.app.tabs.OpenTabs;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.http.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 /** Settings as JSON. What is missing has its default; what is not known is passed over. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private SettingsJson() {}
 
@@ -37,8 +40,8 @@ final class SettingsJson {
         clusters.marks()
                 .forEach((clusterId, marked) -> marks.add(JsonObject.EMPTY
                         .with("cluster", clusterId)
-                        .with("paths", marked.bookmarks())
-                        .with("watched", marked.watched())));
+                        .with("keys", keys(marked.bookmarks()))
+                        .with("watchedKeys", keys(marked.watched()))));
         JsonObject json = JsonObject.EMPTY
                 .with("version", VERSION)
                 .with("appearance", settings.preferences().appearance().name())
@@ -74,8 +77,40 @@ final class SettingsJson {
     }
 
     private static JsonObject json(String clusterId, OpenTabs open) {
-        JsonObject json = JsonObject.EMPTY.with("cluster", clusterId).with("paths", open.paths());
-        return open.shown().map(shown -> json.with("shown", shown)).orElse(json);
+        JsonObject json = JsonObject.EMPTY.with("cluster", clusterId).with("keys", keys(open.paths()));
+        return open.shown()
+                .map(shown -> json.with("shownKey", keys(List.of(shown)).getFirst()))
+                .orElse(json);
+    }
+
+    private static List<JsonObject> keys(List<Key> keys) {
+        return keys.stream()
+                .map(key -> JsonObject.EMPTY
+                        .with("key", key.bytes().toString())
+                        .with("separator", String.valueOf(key.separator()))
+                        .with("own", key.isOwn()))
+                .toList();
+    }
+
+    /** The keys in the field of format 2, or in that of format 1. */
+    private static List<Key> keys(JsonObject json, String name, String format1Name) {
+        return Stream.concat(
+                        json.objects(name).stream().map(SettingsJson::key),
+                        json.texts(format1Name).stream()
+                                .filter(path -> path.startsWith("/"))
+                                .map(Format1::key))
+                .toList();
+    }
+
+    private static Key key(JsonObject json) {
+        char separator = text(json, "separator").orElse("/").charAt(0);
+        return new Key(Bytes.parse(json.text("key")), separator, json.is("own"));
+    }
+
+    private static Optional<Key> shownKey(JsonObject json) {
+        return json.fields().containsKey("shownKey")
+                ? Optional.of(key(json.object("shownKey")))
+                : text(json, "shown").map(Format1::key);
     }
 
     /**
@@ -147,7 +182,7 @@ final class SettingsJson {
         for (JsonObject each : json.objects("tabs")) {
             text(each, "cluster")
                     .filter(_ -> tabs.size() < KnownClusters.MOST_CLUSTERS)
-                    .ifPresent(id -> tabs.put(id, new OpenTabs(each.texts("paths"), text(each, "shown"))));
+                    .ifPresent(id -> tabs.put(id, new OpenTabs(keys(each, "keys", "paths"), shownKey(each))));
         }
         return tabs;
     }
@@ -155,7 +190,9 @@ final class SettingsJson {
     private static Map<String, Marks> marks(JsonObject json) {
         Map<String, Marks> marks = new LinkedHashMap<>();
         for (JsonObject each : json.objects("bookmarks")) {
-            text(each, "cluster").ifPresent(id -> marks.put(id, new Marks(each.texts("paths"), each.texts("watched"))));
+            text(each, "cluster")
+                    .ifPresent(id -> marks.put(
+                            id, new Marks(keys(each, "keys", "paths"), keys(each, "watchedKeys", "watched"))));
         }
         return marks;
     }

@@ -1,13 +1,13 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.app.keys.KeyTreeView;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.keys.TreeClipboard;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.control.ContextMenu;
@@ -139,7 +139,7 @@ final class TreeMenu {
     }
 
     private void open() {
-        Optional<String> directory = chosenDirectory();
+        Optional<Key> directory = chosenDirectory();
         directory.ifPresent(model::open);
         if (directory.isEmpty()) {
             commands.accept(AppCommand.FOCUS_EDITOR);
@@ -147,11 +147,11 @@ final class TreeMenu {
     }
 
     private void refresh() {
-        String path = model.selectedProperty().get().orElse(KeyPaths.ROOT);
-        model.reload(model.isDirectory(path) ? path : KeyPaths.parent(path));
+        Key path = model.selectedProperty().get().orElse(Key.ROOT);
+        model.reload(model.isDirectory(path) ? path : path.parent());
     }
 
-    private Optional<String> chosenDirectory() {
+    private Optional<Key> chosenDirectory() {
         return model.selectedProperty().get().filter(model::isDirectory);
     }
 

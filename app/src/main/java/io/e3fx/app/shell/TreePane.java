@@ -16,6 +16,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -132,12 +133,12 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     /** Marks the keys into which something is typed and not saved. */
-    void showDrafts(ObservableValue<Set<String>> keys) {
+    void showDrafts(ObservableValue<Set<Key>> keys) {
         tree.setDrafts(keys);
     }
 
     /** Marks the keys and directories that a person comes back to, and those that a person is told of. */
-    void showMarks(ObservableValue<List<String>> bookmarks, ObservableValue<List<String>> watched) {
+    void showMarks(ObservableValue<List<Key>> bookmarks, ObservableValue<List<Key>> watched) {
         tree.setBookmarks(bookmarks);
         tree.setWatched(watched);
     }

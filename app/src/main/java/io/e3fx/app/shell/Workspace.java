@@ -24,6 +24,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.tabs.TabCommands;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -235,12 +236,12 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** The other page has the journal of what is written there. */
     private void copyToOtherApi(PagesHost host) {
-        List<String> keys = operations.chosenOrAll();
+        List<Key> keys = operations.chosenOrAll();
         host.showOtherApi(this).ifPresent(other -> other.operations.takeOver(cluster, keys));
     }
 
     private void copyToCluster(PagesHost host) {
-        List<String> keys = operations.chosenOrAll();
+        List<Key> keys = operations.chosenOrAll();
         host.onOtherCluster(this, other -> other.operations.takeOver(cluster, keys));
     }
 

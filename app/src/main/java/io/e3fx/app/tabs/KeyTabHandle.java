@@ -5,6 +5,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -25,7 +26,7 @@ final class KeyTabHandle extends HBox {
     private static final PseudoClass PREVIEW = PseudoClass.getPseudoClass("preview");
     private static final double LONGEST_TITLE = 180;
 
-    private final String path;
+    private final Key path;
     private final KeyTabsViewModel model;
     private final KeyTabsView.Host host;
     private final Texts texts;
@@ -34,7 +35,7 @@ final class KeyTabHandle extends HBox {
     private final Label dot = Nodes.label("\u25CF", "draft-dot");
     private boolean isSelected;
 
-    KeyTabHandle(String path, KeyTabsViewModel model, KeyTabsView.Host host, Texts texts) {
+    KeyTabHandle(Key path, KeyTabsViewModel model, KeyTabsView.Host host, Texts texts) {
         this.path = path;
         this.model = model;
         this.host = host;
@@ -47,7 +48,7 @@ final class KeyTabHandle extends HBox {
                 Icon.CLOSE, texts.get("tabs.close", path), () -> host.close(path::equals), Styles.SMALL);
         close.setFocusTraversable(false);
         getChildren().addAll(glyph, title, dot, close);
-        Tooltip.install(this, new Tooltip(path));
+        Tooltip.install(this, new Tooltip(path.toString()));
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         setOnContextMenuRequested(request -> {
             menu().show(getScene().getWindow(), request.getScreenX(), request.getScreenY());

@@ -1,5 +1,6 @@
 package io.e3fx.app.tabs;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,12 +19,10 @@ import java.util.stream.Stream;
  * @param tabs from left to right
  * @param shown the path of the tab that is shown; absent when none is open
  */
-public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
+public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
 
     /** Nobody finds one among more; beyond, the one that was not shown for longest is closed. */
     public static final int MOST_TABS = 30;
-
-    private static final String ROOT = "/";
 
     /**
      * One tab.
@@ -32,7 +31,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
      * @param isPinned whether it stays when another key is looked at
      * @param shownAs the how many-th showing was its last
      */
-    public record Tab(String path, boolean isPinned, long shownAs) {
+    public record Tab(Key path, boolean isPinned, long shownAs) {
         private Tab pinned() {
             return new Tab(path, true, shownAs);
         }
@@ -48,7 +47,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     }
 
     /** The tab of this path. */
-    public Optional<Tab> tab(String path) {
+    public Optional<Tab> tab(Key path) {
         return tabs.stream().filter(tab -> tab.path().equals(path)).findFirst();
     }
 
@@ -57,7 +56,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
      *
      * @param isKept which paths must not be closed to make room
      */
-    KeyTabs show(String path, Predicate<String> isKept) {
+    KeyTabs show(Key path, Predicate<Key> isKept) {
         List<Tab> next = new ArrayList<>(tabs);
         long number = lastShowing() + 1;
         int own = place(tab -> tab.path().equals(path));
@@ -74,7 +73,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     }
 
     /** Lets the tab of this path stay, if it has one. */
-    KeyTabs pin(String path) {
+    KeyTabs pin(Key path) {
         return new KeyTabs(
                 tabs.stream()
                         .map(tab -> tab.path().equals(path) ? tab.pinned() : tab)
@@ -83,9 +82,9 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     }
 
     /** Without these; if the shown one is among them, the one that was shown last before is. */
-    KeyTabs close(Predicate<String> isClosed) {
+    KeyTabs close(Predicate<Key> isClosed) {
         List<Tab> left = tabs.stream().filter(tab -> !isClosed.test(tab.path())).toList();
-        Optional<String> next = shown.filter(path -> !isClosed.test(path))
+        Optional<Key> next = shown.filter(path -> !isClosed.test(path))
                 .or(() -> left.stream()
                         .max(Comparator.comparingLong(Tab::shownAs))
                         .map(Tab::path));
@@ -95,7 +94,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     /** The tabs that stay; when they are too many, those that were shown last. */
     public OpenTabs staying() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
-        Set<String> latest = pinned.stream()
+        Set<Key> latest = pinned.stream()
                 .sorted(Comparator.comparingLong(Tab::shownAs).reversed())
                 .limit(OpenTabs.MOST_TABS)
                 .map(Tab::path)
@@ -115,7 +114,7 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
     }
 
     /** The path so many tabs further to the right than the shown one, round the end. */
-    Optional<String> neighbour(int distance) {
+    Optional<Key> neighbour(int distance) {
         int now = shown.map(path -> place(tab -> tab.path().equals(path))).orElse(-1);
         return now < 0
                 ? Optional.empty()
@@ -127,41 +126,35 @@ public record KeyTabs(List<Tab> tabs, Optional<String> shown) {
      * What each tab is called: the last part of its path, and before it as many parts as it takes to tell it from the
      * others.
      */
-    public Map<String, String> titles() {
-        Map<String, String> titles = new HashMap<>();
-        Map<String, List<String>> alike =
-                tabs.stream().map(Tab::path).collect(Collectors.groupingBy(path -> end(path, 1)));
-        alike.values().forEach(paths -> paths.forEach(path -> titles.put(path, title(path, paths))));
+    public Map<Key, String> titles() {
+        Map<Key, String> titles = new HashMap<>();
+        for (Tab tab : tabs) {
+            Key path = tab.path();
+            int parts = 1;
+            while (parts <= path.ancestors().size() && isAmbiguous(path, parts)) {
+                parts++;
+            }
+            titles.put(path, end(path, parts));
+        }
         return titles;
     }
 
-    private static String title(String path, List<String> alike) {
-        int parts = 1;
-        while (isAmbiguous(path, alike, parts) && end(path, parts).length() < path.length() - 1) {
-            parts++;
-        }
-        return end(path, parts);
-    }
-
-    private static boolean isAmbiguous(String path, List<String> alike, int parts) {
+    private boolean isAmbiguous(Key path, int parts) {
         String title = end(path, parts);
-        return alike.stream()
+        return tabs.stream()
+                .map(Tab::path)
                 .anyMatch(other -> !other.equals(path) && end(other, parts).equals(title));
     }
 
-    /** The last parts of a path. */
-    private static String end(String path, int parts) {
-        if (path.equals(ROOT)) {
-            return ROOT;
+    /** The last parts of a path; a leading slash counts as one more. */
+    private static String end(Key path, int parts) {
+        if (path.parent().isRoot()) {
+            return parts == 1 && !path.isRoot() ? path.label().replaceFirst("^/", "") : path.label();
         }
-        int from = path.length();
-        for (int part = 0; part < parts && from > 0; part++) {
-            from = path.lastIndexOf('/', from - 1);
-        }
-        return path.substring(Math.max(from, 0) + 1);
+        return parts == 1 ? path.label() : end(path.parent(), parts - 1) + path.separator() + path.label();
     }
 
-    private KeyTabs bounded(Predicate<String> isKept) {
+    private KeyTabs bounded(Predicate<Key> isKept) {
         if (tabs.size() <= MOST_TABS) {
             return this;
         }

@@ -7,6 +7,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,13 +34,13 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     /** What the strip asks of the window around it. */
     public interface Host {
         /** Whether this is a directory, as far as is known. */
-        boolean isDirectory(String path);
+        boolean isDirectory(Key path);
 
         /** Closes these tabs, and says what becomes of their drafts. */
-        void close(Predicate<String> isClosed);
+        void close(Predicate<Key> isClosed);
 
         /** Puts a path on the clipboard. */
-        void copyPath(String path);
+        void copyPath(Key path);
 
         /** Puts the focus on what is shown. */
         void focusContent();
@@ -48,11 +49,11 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final KeyTabsViewModel model;
     private final Host host;
     private final Texts texts;
-    private final ObservableValue<Set<String>> drafts;
+    private final ObservableValue<Set<Key>> drafts;
     private final HBox strip = new HBox();
     private final ScrollPane scroll = new ScrollPane(strip);
     private final MenuButton all = new MenuButton();
-    private final Map<String, KeyTabHandle> handles = new HashMap<>();
+    private final Map<Key, KeyTabHandle> handles = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** How much wider than this the tabs were at the last layout. Only a change brings back who has scrolled away. */
@@ -63,7 +64,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
      *
      * @param drafts the keys with something typed and not saved
      */
-    public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<String>> drafts, Host host, Texts texts) {
+    public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<Key>> drafts, Host host, Texts texts) {
         this.model = model;
         this.drafts = drafts;
         this.host = host;
@@ -98,13 +99,13 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
 
     private void show() {
         KeyTabs now = model.tabsProperty().get();
-        Map<String, String> titles = now.titles();
+        Map<Key, String> titles = now.titles();
         handles.keySet().retainAll(Set.copyOf(model.paths()));
         List<KeyTabHandle> shown = new ArrayList<>();
         for (KeyTabs.Tab tab : now.tabs()) {
             KeyTabHandle handle = handles.computeIfAbsent(tab.path(), this::handle);
             handle.show(
-                    titles.getOrDefault(tab.path(), tab.path()),
+                    titles.getOrDefault(tab.path(), tab.path().toString()),
                     host.isDirectory(tab.path()) ? Icon.DIRECTORY : Icon.KEY,
                     tab.isPinned(),
                     drafts.getValue().contains(tab.path()),
@@ -124,7 +125,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         });
     }
 
-    private KeyTabHandle handle(String path) {
+    private KeyTabHandle handle(Key path) {
         return new KeyTabHandle(path, model, host, texts);
     }
 
@@ -172,7 +173,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         all.getItems()
                 .setAll(model.paths().stream()
                         .map(path -> {
-                            MenuItem item = new MenuItem(path);
+                            MenuItem item = new MenuItem(path.toString());
                             item.setMnemonicParsing(false);
                             item.setOnAction(_ -> model.show(path));
                             return item;

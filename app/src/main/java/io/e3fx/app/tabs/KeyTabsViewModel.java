@@ -1,5 +1,6 @@
 package io.e3fx.app.tabs;
 
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -10,7 +11,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** The open keys and directories of one cluster. Confined to the FX thread. */
 public final class KeyTabsViewModel {
 
-    private final Supplier<Set<String>> drafts;
+    private final Supplier<Set<Key>> drafts;
     private final ReadOnlyObjectWrapper<KeyTabs> tabs = new ReadOnlyObjectWrapper<>(KeyTabs.none());
 
     /**
@@ -18,7 +19,7 @@ public final class KeyTabsViewModel {
      *
      * @param drafts the keys with something typed and not saved: their tabs stay
      */
-    public KeyTabsViewModel(Supplier<Set<String>> drafts) {
+    public KeyTabsViewModel(Supplier<Set<Key>> drafts) {
         this.drafts = drafts;
     }
 
@@ -28,7 +29,7 @@ public final class KeyTabsViewModel {
     }
 
     /** Shows a key or directory: in its tab, else in the preview. A key with a draft has a tab that stays. */
-    public void show(String path) {
+    public void show(Key path) {
         set(tabs.get().show(path, drafts.get()::contains));
         if (drafts.get().contains(path)) {
             pin(path);
@@ -36,13 +37,13 @@ public final class KeyTabsViewModel {
     }
 
     /** Shows a key or directory in a tab that stays. */
-    public void open(String path) {
+    public void open(Key path) {
         show(path);
         pin(path);
     }
 
     /** Lets the tab of this key stay, if it has one. */
-    public void pin(String path) {
+    public void pin(Key path) {
         set(tabs.get().pin(path));
     }
 
@@ -52,7 +53,7 @@ public final class KeyTabsViewModel {
      *
      * @param first what is shown when a cluster is opened; its preview gives way
      */
-    public void openAgain(OpenTabs before, String first) {
+    public void openAgain(OpenTabs before, Key first) {
         boolean isUntouched =
                 tabs.get().tabs().stream().allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
         set(tabs.get().withBefore(before));
@@ -63,7 +64,7 @@ public final class KeyTabsViewModel {
     }
 
     /** Closes the tabs of these paths. */
-    public void close(Predicate<String> isClosed) {
+    public void close(Predicate<Key> isClosed) {
         set(tabs.get().close(isClosed));
     }
 
@@ -78,7 +79,7 @@ public final class KeyTabsViewModel {
     }
 
     /** The open paths, from left to right. */
-    public List<String> paths() {
+    public List<Key> paths() {
         return tabs.get().tabs().stream().map(KeyTabs.Tab::path).toList();
     }
 

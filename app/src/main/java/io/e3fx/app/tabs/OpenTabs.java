@@ -1,5 +1,6 @@
 package io.e3fx.app.tabs;
 
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param paths from left to right
  * @param shown the one that was shown; absent when it was none of these
  */
-public record OpenTabs(List<String> paths, Optional<String> shown) {
+public record OpenTabs(List<Key> paths, Optional<Key> shown) {
 
     /** Each is asked for when the cluster is opened again, and takes room in the strip. */
     public static final int MOST_TABS = 20;
@@ -20,7 +21,7 @@ public record OpenTabs(List<String> paths, Optional<String> shown) {
 
     public OpenTabs {
         paths = paths.stream()
-                .filter(path -> path.startsWith("/") && path.length() <= LONGEST_PATH)
+                .filter(path -> path.bytes().size() <= LONGEST_PATH)
                 .distinct()
                 .limit(MOST_TABS)
                 .toList();
@@ -33,7 +34,7 @@ public record OpenTabs(List<String> paths, Optional<String> shown) {
     }
 
     /** Without those that are there no longer. */
-    public OpenTabs without(Set<String> gone) {
+    public OpenTabs without(Set<Key> gone) {
         return new OpenTabs(
                 paths.stream().filter(path -> !gone.contains(path)).toList(),
                 shown.filter(path -> !gone.contains(path)));

@@ -2,6 +2,7 @@ package io.e3fx.app.tabs;
 
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.page.Page;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import javafx.util.Subscription;
 
@@ -32,13 +33,13 @@ public final class RestoredDrafts implements Drafts.Listener {
                 .warn(
                         switch (trouble) {
                             case Drafts.Trouble.NotWritten(String problem) -> page.text("drafts.notKept", problem);
-                            case Drafts.Trouble.NoRoom(List<String> keys) ->
+                            case Drafts.Trouble.NoRoom(List<Key> keys) ->
                                 page.text("drafts.noRoom", keys.size(), keys.getFirst());
                         });
     }
 
     @Override
-    public void restored(List<String> keys) {
+    public void restored(List<Key> keys) {
         page.host().toast(page.text("drafts.restored", keys.size(), keys.getFirst()));
     }
 

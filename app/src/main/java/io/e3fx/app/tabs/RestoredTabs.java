@@ -3,6 +3,7 @@ package io.e3fx.app.tabs;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ public final class RestoredTabs {
     private final KeyTabsViewModel tabs;
     private final KeyAccess access;
     private final Background background;
-    private final String first;
+    private final Key first;
     private Subscription remembering = Subscription.EMPTY;
     private boolean isOver;
 
@@ -28,7 +29,7 @@ public final class RestoredTabs {
      *
      * @param first what is shown when a cluster is opened for the first time
      */
-    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, String first) {
+    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, Key first) {
         this.first = first;
         this.tabs = tabs;
         this.access = access;
@@ -53,9 +54,9 @@ public final class RestoredTabs {
     }
 
     /** Only what the cluster says is not there; what can't be read now may be there all the same. */
-    private Set<String> gone(OpenTabs before) {
-        Set<String> gone = new HashSet<>();
-        for (String path : before.paths()) {
+    private Set<Key> gone(OpenTabs before) {
+        Set<Key> gone = new HashSet<>();
+        for (Key path : before.paths()) {
             if (isGone(path)) {
                 gone.add(path);
             }
@@ -63,7 +64,7 @@ public final class RestoredTabs {
         return gone;
     }
 
-    private boolean isGone(String path) {
+    private boolean isGone(Key path) {
         try {
             return access.list(path, new Glance()) instanceof ReadResult.Missing;
         } catch (Seen _) {

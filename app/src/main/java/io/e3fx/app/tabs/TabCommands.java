@@ -6,7 +6,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.launcher.client.v3.KeyNames;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -72,14 +72,14 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     }
 
     @Override
-    public boolean isDirectory(String path) {
+    public boolean isDirectory(Key path) {
         return cluster.isDirectory(path);
     }
 
     @Override
-    public void close(Predicate<String> isClosed) {
-        Set<String> keys = cluster.editor().draftKeys();
-        List<String> kept =
+    public void close(Predicate<Key> isClosed) {
+        Set<Key> keys = cluster.editor().draftKeys();
+        List<Key> kept =
                 tabs.paths().stream().filter(isClosed).filter(keys::contains).toList();
         tabs.close(isClosed);
         if (!kept.isEmpty() && !isDraftTold) {
@@ -92,8 +92,8 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     }
 
     @Override
-    public void copyPath(String path) {
-        host.copy(KeyNames.text(path), texts.get("copied.path"));
+    public void copyPath(Key path) {
+        host.copy(path.text(), texts.get("copied.path"));
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         view.close();
     }
 
-    private void open(String path) {
+    private void open(Key path) {
         tabs.open(path);
         focusContent.run();
     }

@@ -1,7 +1,7 @@
 package io.e3fx.app.terminal;
 
 import io.e3fx.launcher.cli.eject.Quoting;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.io.IOException;
@@ -101,15 +101,14 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
 
         /** Whether a shell can hand it over. */
         boolean isText() {
-            return arguments.stream()
-                    .map(ByteText::of)
-                    .noneMatch(text -> text.indexOf('\0') >= 0 || ByteText.isBinary(text));
+            return arguments.stream().map(Bytes::of).allMatch(text -> text.indexOf('\0', 0) < 0 && text.isText());
         }
 
         List<String> words() {
             List<String> words = new ArrayList<>(List.of(name));
             options.forEach(option -> words.add(option.replace(LEASE_MARK, LEASE)));
-            List<String> texts = arguments.stream().map(ByteText::of).toList();
+            List<String> texts =
+                    arguments.stream().map(Bytes::of).map(Bytes::text).toList();
             if (texts.stream().anyMatch(text -> text.startsWith("-"))) {
                 words.add("--");
             }
@@ -270,25 +269,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
 
     /** As a text of Go, in one line. */
     private static String quoted(byte[] bytes) {
-        StringBuilder out = new StringBuilder("\"");
-        String text = ByteText.of(bytes);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < ' ' || c == '\u007f') {
-                out.append("\\x%02x".formatted((int) c));
-            } else if (ByteText.isBinary(text.substring(i, i + 1)) && !isPair(text, i)) {
-                out.append("\\x%02x".formatted(c & LAST_BYTE));
-            } else {
-                out.append(c);
-            }
-        }
-        return out.append('"').toString();
-    }
-
-    private static boolean isPair(String text, int low) {
-        return low > 0 && Character.isHighSurrogate(text.charAt(low - 1));
+        return Bytes.of(bytes).quoted();
     }
 
     private static String hex(long lease) {

@@ -1,7 +1,9 @@
 package io.e3fx.app.terminal;
 
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -23,7 +25,7 @@ public final class KeyRequests {
     private KeyRequests() {}
 
     /** Reads a key by this API. */
-    public static RawRequest read(ApiVersion api, String key) {
+    public static RawRequest read(ApiVersion api, Key key) {
         return switch (api) {
             case V2 -> read(key);
             case V3 -> KeyCalls.read(key);
@@ -31,7 +33,7 @@ public final class KeyRequests {
     }
 
     /** Reads what is in a directory. */
-    public static RawRequest readBelow(ApiVersion api, String directory) {
+    public static RawRequest readBelow(ApiVersion api, Key directory) {
         return switch (api) {
             case V2 -> read(directory);
             case V3 -> KeyCalls.readBelow(directory);
@@ -39,7 +41,7 @@ public final class KeyRequests {
     }
 
     /** Waits for changes below a directory. */
-    public static RawRequest watch(ApiVersion api, String directory) {
+    public static RawRequest watch(ApiVersion api, Key directory) {
         return switch (api) {
             case V2 -> watch(directory);
             case V3 -> KeyCalls.watchBelow(directory);
@@ -47,7 +49,7 @@ public final class KeyRequests {
     }
 
     /** Writes a key if it is still as it was read; its time stays. */
-    public static Optional<RawRequest> save(ApiVersion api, KeyNode node, String value) {
+    public static Optional<RawRequest> save(ApiVersion api, KeyNode node, Bytes value) {
         return switch (api) {
             case V2 -> Optional.of(save(node, value));
             case V3 ->
@@ -68,22 +70,22 @@ public final class KeyRequests {
     }
 
     /** Reads a key. */
-    public static RawRequest read(String key) {
-        return RawRequest.ofKey("GET", key);
+    public static RawRequest read(Key key) {
+        return RawRequest.ofKey("GET", key.bytes().text());
     }
 
     /** Reads the children of a directory, in the order of their names. */
-    public static RawRequest list(String directory) {
+    public static RawRequest list(Key directory) {
         return read(directory).query("sorted", TRUE);
     }
 
     /** Reads a directory with all below it. */
-    public static RawRequest subtree(String directory) {
+    public static RawRequest subtree(Key directory) {
         return list(directory).query("recursive", TRUE);
     }
 
     /** Waits for the next change at or below a key. */
-    public static RawRequest watch(String key) {
+    public static RawRequest watch(Key key) {
         return read(key).query("wait", TRUE).query("recursive", TRUE);
     }
 
@@ -91,7 +93,7 @@ public final class KeyRequests {
      * Writes a key if it is still as it was read. One that was going to expire gets the time that it had left when it was
      * read: without it the swap would make the key permanent.
      */
-    public static RawRequest save(KeyNode node, String value) {
+    public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();
         return of(new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modifiedIndex())));
     }
@@ -104,7 +106,10 @@ public final class KeyRequests {
             case Write.Update w -> put(w.key(), w.value(), w.ttl()).query(PREV_EXIST, TRUE);
             case Write.Swap w -> conditional(put(w.key(), w.value(), w.ttl()), w.condition());
             case Write.CreateInOrder w ->
-                withTtl(RawRequest.ofKey("POST", w.key()).form(VALUE, w.value()), w.ttl());
+                withTtl(
+                        RawRequest.ofKey("POST", w.key().bytes().text())
+                                .form(VALUE, w.value().text()),
+                        w.ttl());
             case Write.Refresh w -> refresh(w);
             case Write.CreateDirectory w -> directory(w.key(), w.ttl()).query(PREV_EXIST, FALSE);
             case Write.SetDirectory w -> directory(w.key(), w.ttl());
@@ -116,21 +121,24 @@ public final class KeyRequests {
         };
     }
 
-    private static RawRequest put(String key, String value, Ttl ttl) {
-        return withTtl(RawRequest.ofKey("PUT", key).form(VALUE, value), ttl);
+    private static RawRequest put(Key key, Bytes value, Ttl ttl) {
+        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form(VALUE, value.text()), ttl);
     }
 
-    private static RawRequest directory(String key, Ttl ttl) {
-        return withTtl(RawRequest.ofKey("PUT", key).form("dir", TRUE), ttl);
+    private static RawRequest directory(Key key, Ttl ttl) {
+        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form("dir", TRUE), ttl);
     }
 
-    private static RawRequest delete(String key) {
-        return RawRequest.ofKey("DELETE", key);
+    private static RawRequest delete(Key key) {
+        return RawRequest.ofKey("DELETE", key.bytes().text());
     }
 
     private static RawRequest refresh(Write.Refresh refresh) {
         RawRequest request = withTtl(
-                RawRequest.ofKey("PUT", refresh.key()).query(PREV_EXIST, TRUE).form("refresh", TRUE), refresh.ttl());
+                RawRequest.ofKey("PUT", refresh.key().bytes().text())
+                        .query(PREV_EXIST, TRUE)
+                        .form("refresh", TRUE),
+                refresh.ttl());
         return refresh.condition().isPresent()
                 ? conditional(request, refresh.condition().get())
                 : request;
@@ -141,7 +149,7 @@ public final class KeyRequests {
                 ? request.query("prevIndex", Long.toString(condition.prevIndex().getAsLong()))
                 : request;
         return condition.prevValue().isPresent()
-                ? first.query("prevValue", condition.prevValue().get())
+                ? first.query("prevValue", condition.prevValue().get().text())
                 : first;
     }
 

@@ -9,9 +9,8 @@ import io.e3fx.app.formats.HexDump;
 import io.e3fx.app.formats.KubernetesObject;
 import io.e3fx.app.formats.Reformatted;
 import io.e3fx.app.text.Spans;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** What came of showing a value in another way. Immutable. */
@@ -24,12 +23,12 @@ sealed interface Conversion {
     record Refused(ConversionFailure failure) implements Conversion {}
 
     /** The value in another way; takes its time. */
-    static Conversion of(Display display, Format format, Charset charset, String value) {
+    static Conversion of(Display display, Format format, Charset charset, Bytes value) {
         return switch (display) {
-            case AS_IS -> coloured(format, value);
-            case LAID_OUT -> of(format, Formats.pretty(format, value));
-            case MINIFIED -> of(format, Formats.minify(format, value));
-            case BYTES -> new Text(HexDump.of(bytes(value)), Spans.none());
+            case AS_IS -> coloured(format, value.text());
+            case LAID_OUT -> of(format, Formats.pretty(format, value.text()));
+            case MINIFIED -> of(format, Formats.minify(format, value.text()));
+            case BYTES -> new Text(HexDump.of(value.toArray()), Spans.none());
             case HEX, BASE64 -> new Text(display.spelling().orElseThrow().spell(value), Spans.none());
             case UNPACKED -> Gzip.unpacked(value).map(Conversion::unpacked).orElseGet(Conversion::damaged);
             case OBJECT ->
@@ -37,11 +36,11 @@ sealed interface Conversion {
                         .map(text -> coloured(Format.YAML, text))
                         .orElseGet(Conversion::damaged);
             case DECODED_BYTES ->
-                Base64Content.of(value)
+                Base64Content.of(value.text())
                         .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
                         .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
             case DECODED ->
-                Base64Content.of(value)
+                Base64Content.of(value.text())
                         .map(content -> decoded(content, charset))
                         .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
         };
@@ -61,15 +60,10 @@ sealed interface Conversion {
                 .orElseGet(() -> new Refused(new ConversionFailure.NoText(charset)));
     }
 
-    /** Half of a pair that was typed is sent as a question mark. */
-    private static byte[] bytes(String value) {
-        return ByteText.isBinary(value) ? ByteText.bytes(value) : value.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static Conversion unpacked(String text) {
-        return ByteKind.of(text) == ByteKind.TEXT
-                ? coloured(Format.of(text), text)
-                : new Text(HexDump.of(ByteText.bytes(text)), Spans.none());
+    private static Conversion unpacked(Bytes value) {
+        return ByteKind.of(value) == ByteKind.TEXT
+                ? coloured(Format.of(value.text()), value.text())
+                : new Text(HexDump.of(value.toArray()), Spans.none());
     }
 
     private static Conversion damaged() {

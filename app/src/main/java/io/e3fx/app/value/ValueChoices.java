@@ -1,6 +1,7 @@
 package io.e3fx.app.value;
 
 import io.e3fx.app.formats.Format;
+import io.e3fx.launcher.client.Key;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public final class ValueChoices {
     static final int MOST_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
-    private final Map<String, Format> formats = new LinkedHashMap<>();
+    private final Map<Key, Format> formats = new LinkedHashMap<>();
 
     /** Whether lines are broken where the pane ends. */
     public BooleanProperty wrapsProperty() {
@@ -22,12 +23,12 @@ public final class ValueChoices {
     }
 
     /** The format that was chosen for the key. */
-    Optional<Format> format(String key) {
+    Optional<Format> format(Key key) {
         return Optional.ofNullable(formats.get(key));
     }
 
     /** Remembers a format, or that the value tells it. */
-    void choose(String key, Optional<Format> format) {
+    void choose(Key key, Optional<Format> format) {
         formats.remove(key);
         format.ifPresent(chosen -> formats.put(key, chosen));
         if (formats.size() > MOST_KEYS) {

@@ -5,9 +5,11 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.text.TextNames;
 import io.e3fx.app.text.TextView;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -55,11 +57,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     }
 
     /** What is in it, as it is typed. */
-    public ReadOnlyStringProperty textProperty() {
+    public ReadOnlyObjectProperty<Bytes> valueProperty() {
         return model.valueProperty();
     }
 
-    /** Whether what is typed stands for no value, so that {@link #textProperty} is still the one before. */
+    /** Whether what is typed stands for no value, so that {@link #valueProperty} is still the one before. */
     public ReadOnlyBooleanProperty brokenProperty() {
         return model.brokenProperty();
     }
@@ -69,7 +71,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
      *
      * @param key whose value it is: what is chosen for one key holds when it is shown again
      */
-    public void show(String key, String value) {
+    public void show(Key key, Bytes value) {
         model.show(key, value);
     }
 

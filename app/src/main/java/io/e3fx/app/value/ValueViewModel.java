@@ -10,7 +10,8 @@ import io.e3fx.app.fx.Latest;
 import io.e3fx.app.text.Spans;
 import io.e3fx.app.text.TextBuffer;
 import io.e3fx.app.value.ValueState.Facts;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,8 +19,6 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.util.Subscription;
 
 /**
@@ -37,14 +36,14 @@ final class ValueViewModel implements AutoCloseable {
 
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
-    private final ReadOnlyStringWrapper value = new ReadOnlyStringWrapper("");
+    private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper broken = new ReadOnlyBooleanWrapper();
     private final Latest looking;
     private final Latest converting;
     private final Subscription typing;
-    private String key = "";
+    private Key key = Key.ROOT;
 
     /** What the value was written in when it was last looked at. */
     private Format told = Format.PLAIN;
@@ -65,7 +64,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /** The value itself, however it is shown. */
-    ReadOnlyStringProperty valueProperty() {
+    ReadOnlyObjectProperty<Bytes> valueProperty() {
         return value.getReadOnlyProperty();
     }
 
@@ -85,7 +84,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /** Shows the value of a key; of the same key in the same way as before. */
-    void show(String newKey, String newValue) {
+    void show(Key newKey, Bytes newValue) {
         boolean isSameKey = newKey.equals(key);
         if (isSameKey && newValue.equals(value.get())) {
             return;
@@ -109,7 +108,7 @@ final class ValueViewModel implements AutoCloseable {
             showText("", Spans.none(), false);
         }
         if (state.get().display() == Display.AS_IS) {
-            showText(newValue, Spans.none(), isSameKey);
+            showText(newValue.text(), Spans.none(), isSameKey);
         } else {
             convert(state.get().display(), state.get().charset());
         }
@@ -154,7 +153,7 @@ final class ValueViewModel implements AutoCloseable {
         boolean isOther = state.get().display() != Display.AS_IS;
         state.set(state.get().shown(Display.AS_IS, state.get().charset()));
         if (isOther) {
-            showText(value.get(), Spans.none(), false);
+            showText(value.get().text(), Spans.none(), false);
             look(Duration.ZERO);
         }
         updateEditable();
@@ -182,14 +181,14 @@ final class ValueViewModel implements AutoCloseable {
             showAs(state.get().display() == wanted ? Display.AS_IS : wanted);
             return;
         }
-        String text = value.get();
+        Bytes text = value.get();
         Format format = state.get().format();
         Charset charset = state.get().charset();
         state.set(state.get().refused(Optional.empty()));
         converting.run(() -> Conversion.of(wanted, format, charset, text), result -> {
             switch (result) {
                 case Conversion.Text done -> {
-                    if (state.get().isEditable() && text.equals(buffer.text())) {
+                    if (state.get().isEditable() && text.equals(value.get())) {
                         buffer.change(done.text());
                     }
                 }
@@ -199,7 +198,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void convert(Display wanted, Charset charset) {
-        String text = value.get();
+        Bytes text = value.get();
         Format format = state.get().format();
         if (wanted.spelling().isPresent()) {
             // At once: nothing may be typed into what is not there yet.
@@ -220,7 +219,7 @@ final class ValueViewModel implements AutoCloseable {
                         showAs(Display.AS_IS);
                     } else {
                         state.set(state.get().shown(Display.BYTES, charset));
-                        showText(HexDump.of(ByteText.bytes(text)), Spans.none(), false);
+                        showText(HexDump.of(text.toArray()), Spans.none(), false);
                     }
                     refuse(refused.failure());
                 }
@@ -245,11 +244,11 @@ final class ValueViewModel implements AutoCloseable {
 
     private void taken(TextBuffer.State before, TextBuffer.State now) {
         if (!isShowing && !before.text().equals(now.text())) {
-            Optional<String> typed = state.get()
+            Optional<Bytes> typed = state.get()
                     .display()
                     .spelling()
                     .map(spelling -> spelling.value(now.text()))
-                    .orElseGet(() -> Optional.of(now.text()));
+                    .orElseGet(() -> Optional.of(Bytes.of(now.text())));
             broken.set(typed.isEmpty());
             state.set(state.get()
                     .refused(typed.isEmpty() ? Optional.of(new ConversionFailure.NoBytes()) : Optional.empty()));
@@ -258,19 +257,19 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
-    private static Format atFirstSight(String text, ByteKind kind) {
-        return kind == ByteKind.TEXT && text.length() <= LITTLE ? Format.atFirstSight(text) : Format.PLAIN;
+    private static Format atFirstSight(Bytes value, ByteKind kind) {
+        return kind == ByteKind.TEXT && value.size() <= LITTLE ? Format.atFirstSight(value.text()) : Format.PLAIN;
     }
 
     /** Tells the format, colours and checks; until that is done, the format is what it was. */
     private void look(Duration quiet) {
-        String text = value.get();
+        Bytes shown = value.get();
         Optional<Format> chosen = state.get().chosen();
         Format before = told;
-        if (text.length() <= LITTLE && state.get().display() == Display.AS_IS) {
-            colours.set(Colours.of(state.get().format(), text));
+        if (shown.size() <= LITTLE && state.get().display() == Display.AS_IS) {
+            colours.set(Colours.of(state.get().format(), shown.text()));
         }
-        looking.run(quiet, () -> Look.at(text, chosen, before), this::looked);
+        looking.run(quiet, () -> Look.at(shown, chosen, before), this::looked);
     }
 
     private void looked(Look look) {
@@ -282,13 +281,17 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void updateEditable() {
-        state.set(state.get().editable(mayType && state.get().display().isTyped()));
+        Display display = state.get().display();
+        // Typing into the text of binary data would replace its invalid bytes.
+        boolean isLossless = display.spelling().isPresent() || value.get().isText();
+        state.set(state.get().editable(mayType && display.isTyped() && isLossless));
     }
 
     /** What is known of a value. */
     private record Look(Facts facts, Spans colours, FormatCheck check) {
-        static Look at(String text, Optional<Format> chosen, Format before) {
-            ByteKind kind = ByteKind.of(text);
+        static Look at(Bytes value, Optional<Format> chosen, Format before) {
+            ByteKind kind = ByteKind.of(value);
+            String text = value.text();
             Format detected = kind == ByteKind.TEXT ? Format.of(text, before) : Format.PLAIN;
             boolean isBase64 =
                     detected == Format.PLAIN && Base64Content.of(text).isPresent();

@@ -6,6 +6,7 @@ import io.e3fx.app.accounts.AccountForm.Wrong;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class AccountFormTest {
 
-    private static final Permission APP = new Permission(new Keys.Prefix("/app/"), Access.READ);
+    private static final Permission APP = new Permission(new Keys.Prefix(Bytes.of("/app/")), Access.READ);
     private static final User ANN = new User("ann", List.of("a", "b"));
     private static final Accounts NOW =
             new Accounts(false, Accounts.Scope.ALL, List.of(ANN), List.of(new Role("a", List.of())));
@@ -49,14 +50,15 @@ class AccountFormTest {
 
     @Test
     void aRoleIsForKeysThatThereCanBe() {
-        assertThat(role("r", new Keys.Prefix(""))).isEmpty();
-        assertThat(role("a", new Keys.Prefix(""))).contains(Wrong.TAKEN);
-        assertThat(role("r", new Keys.Key(""))).contains(Wrong.KEYS);
-        assertThat(role("r", new Keys.Range("", ""))).isEmpty();
-        assertThat(role("r", new Keys.Range("a", "b"))).isEmpty();
-        assertThat(role("r", new Keys.Range("b", "b"))).contains(Wrong.ORDER);
+        assertThat(role("r", new Keys.Prefix(Bytes.of("")))).isEmpty();
+        assertThat(role("a", new Keys.Prefix(Bytes.of("")))).contains(Wrong.TAKEN);
+        assertThat(role("r", new Keys.Key(Bytes.of("")))).contains(Wrong.KEYS);
+        assertThat(role("r", new Keys.Range(Bytes.of(""), Bytes.of("")))).isEmpty();
+        assertThat(role("r", new Keys.Range(Bytes.of("a"), Bytes.of("b")))).isEmpty();
+        assertThat(role("r", new Keys.Range(Bytes.of("b"), Bytes.of("b")))).contains(Wrong.ORDER);
         // By their bytes, which are in another order than the characters of Java.
-        assertThat(role("r", new Keys.Range("\uFFFD", "\uD83D\uDE00"))).isEmpty();
+        assertThat(role("r", new Keys.Range(Bytes.of("\uFFFD"), Bytes.of("\uD83D\uDE00"))))
+                .isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeAccounts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.AccountChange;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
@@ -41,7 +42,8 @@ class AccountsViewTest {
                 new AccountChange.AddUser(new Credentials("bob", "x")),
                 new AccountChange.AddRole("root"),
                 new AccountChange.AddRole("editors"),
-                new AccountChange.Allow("editors", new Permission(new Keys.Prefix("/app/"), Access.READ_WRITE)),
+                new AccountChange.Allow(
+                        "editors", new Permission(new Keys.Prefix(Bytes.of("/app/")), Access.READ_WRITE)),
                 new AccountChange.GrantRole("root", "root"),
                 new AccountChange.GrantRole("bob", "editors"),
                 new AccountChange.Enable())) {

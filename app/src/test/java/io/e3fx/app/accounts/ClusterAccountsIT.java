@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Accounts.Scope;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Permission;
@@ -37,8 +38,9 @@ class ClusterAccountsIT {
 
     private static final Credentials ROOT = new Credentials("root", "r00t s3cret");
     private static final Credentials ANN = new Credentials("ann", "ann's s3cret");
-    private static final Permission WRITING = new Permission(new Keys.Prefix("/app/"), Permission.Access.READ_WRITE);
-    private static final Permission READING = new Permission(new Keys.Key("/one"), Permission.Access.READ);
+    private static final Permission WRITING =
+            new Permission(new Keys.Prefix(Bytes.of("/app/")), Permission.Access.READ_WRITE);
+    private static final Permission READING = new Permission(new Keys.Key(Bytes.of("/one")), Permission.Access.READ);
 
     /** What makes a user who may write below a directory, and read one key. */
     private static final List<AccountChange> MADE = List.of(
@@ -133,10 +135,10 @@ class ClusterAccountsIT {
     void rangesAreTheSameWhenTheyComeBack(String kind, ApiVersion api) throws Exception {
         ClusterAccounts accounts = start(kind, api);
         List<Permission> permissions = List.of(
-                new Permission(new Keys.Prefix(""), Permission.Access.READ),
-                new Permission(new Keys.Range("a", "c"), Permission.Access.WRITE),
-                new Permission(new Keys.Range("x", ""), Permission.Access.READ),
-                new Permission(new Keys.Key("\uDCFF"), Permission.Access.READ_WRITE));
+                new Permission(new Keys.Prefix(Bytes.of("")), Permission.Access.READ),
+                new Permission(new Keys.Range(Bytes.of("a"), Bytes.of("c")), Permission.Access.WRITE),
+                new Permission(new Keys.Range(Bytes.of("x"), Bytes.of("")), Permission.Access.READ),
+                new Permission(new Keys.Key(Bytes.parse("\"\\xff\"")), Permission.Access.READ_WRITE));
         List<AccountChange> changes = new ArrayList<>();
         changes.add(new AccountChange.AddRole("r"));
         permissions.forEach(permission -> changes.add(new AccountChange.Allow("r", permission)));

@@ -11,6 +11,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.terminal.RequestText.Program;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -87,10 +89,10 @@ class ChangesViewTest implements ChangesView.Actions {
     public void takeNext(Direction direction) {}
 
     @Override
-    public void open(String path) {}
+    public void open(Key path) {}
 
     @Override
-    public void copyValue(String value) {}
+    public void copyValue(Bytes value) {}
 
     @Override
     public void copyAs(Write request, Program program) {}
@@ -99,7 +101,7 @@ class ChangesViewTest implements ChangesView.Actions {
         robot.interact(() -> {
             int before = model.journalProperty().get().entries().size();
             IntStream.rangeClosed(before + 1, before + count)
-                    .forEach(i -> model.keys().create("/k" + i, "", Ttl.NONE));
+                    .forEach(i -> model.keys().create(Key.of("/k" + i), Bytes.of(""), Ttl.NONE));
         });
     }
 

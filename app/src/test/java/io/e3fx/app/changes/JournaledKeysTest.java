@@ -9,9 +9,11 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.RunResult;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -41,7 +43,7 @@ class JournaledKeysTest {
     @Test
     void aSaveIsTakenBackAndDoneAgainByComparing() {
         long read = cluster.put("/k", "1").node().modifiedIndex();
-        keys.save("/k", "2", Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.value("/k")).contains("1");
         assertThat(redo().isAllDone()).isTrue();
@@ -87,7 +89,7 @@ class JournaledKeysTest {
                         200,
                         "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
                                 + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}"));
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.UNREAD));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.UNREAD));
         assertThat(cluster.paths()).isEmpty();
     }
 
@@ -98,17 +100,17 @@ class JournaledKeysTest {
 
     @Test
     void whatWasWrittenHereIsKnownByItsIndexWhicheverWay() {
-        keys.create("/d/k", "1", Ttl.NONE);
+        keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);
         long created = index("/d/k");
-        keys.save("/d/k", "2", Ttl.NONE, created);
+        keys.save(Key.of("/d/k"), Bytes.of("2"), Ttl.NONE, created);
         long saved = index("/d/k");
         undo();
-        assertThat(own.activity("/d/k", created)).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity("/d/k", saved)).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity("/d/k", index("/d/k"))).contains(TaskLabel.Activity.UNDO);
-        assertThat(own.activity("/other", saved)).as("another key").isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), created)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), saved)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), index("/d/k"))).contains(TaskLabel.Activity.UNDO);
+        assertThat(own.activity(Key.of("/other"), saved)).as("another key").isEmpty();
         long theirs = cluster.put("/d/k", "3").node().modifiedIndex();
-        assertThat(own.activity("/d/k", theirs)).as("someone else's").isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), theirs)).as("someone else's").isEmpty();
     }
 
     @Test
@@ -118,8 +120,8 @@ class JournaledKeysTest {
                 _ -> answered(
                         200,
                         "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}"));
-        assertThat(own.activity("/d/k", 9)).contains(TaskLabel.Activity.REQUEST);
-        assertThat(own.activity("/dk", 9)).isEmpty();
+        assertThat(own.activity(Key.of("/d/k"), 9)).contains(TaskLabel.Activity.REQUEST);
+        assertThat(own.activity(Key.of("/dk"), 9)).isEmpty();
     }
 
     @Test
@@ -130,27 +132,27 @@ class JournaledKeysTest {
             RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
             keys.run(transaction, _ -> answered(200, answer));
         }
-        assertThat(own.activity("/k", 7)).as("someone else's").isEmpty();
-        assertThat(own.activity("/k", 8)).contains(TaskLabel.Activity.REQUEST);
+        assertThat(own.activity(Key.of("/k"), 7)).as("someone else's").isEmpty();
+        assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
     }
 
     @Test
     void theOldestWritesAreForgottenWhenThereAreTooMany() {
         List<Long> indexes = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            keys.create("/k" + i, "1", Ttl.NONE);
+            keys.create(Key.of("/k" + i), Bytes.of("1"), Ttl.NONE);
             indexes.add(index("/k" + i));
         }
-        assertThat(own.activity("/k0", indexes.get(0))).isEmpty();
-        assertThat(own.activity("/k1", indexes.get(1))).contains(TaskLabel.Activity.WRITE);
-        assertThat(own.activity("/k3", indexes.get(3))).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/k0"), indexes.get(0))).isEmpty();
+        assertThat(own.activity(Key.of("/k1"), indexes.get(1))).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/k3"), indexes.get(3))).contains(TaskLabel.Activity.WRITE);
     }
 
     @Test
     void severalChangesOfOneKeyAreTakenBackOneAfterTheOther() {
-        keys.create("/k", "1", Ttl.NONE);
-        keys.save("/k", "2", Ttl.NONE, index("/k"));
-        keys.write(new Write.DeleteIf("/k", Condition.prevIndex(index("/k"))));
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
+        keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(index("/k"))));
         undo();
         assertThat(cluster.value("/k")).contains("2");
         undo();
@@ -169,13 +171,13 @@ class JournaledKeysTest {
     @Test
     void whatSomeoneElseHasChangedSinceIsNotOverwrittenAndBothAreShown() {
         long read = cluster.put("/k", "1").node().modifiedIndex();
-        keys.save("/k", "2", Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         cluster.put("/k", "theirs");
         TaskReport report = undo();
         assertThat(report.doneCount()).isZero();
         assertThat(report.failures()).singleElement().isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-            assertThat(changed.wanted().flatMap(KeyNode::value)).contains("1");
-            assertThat(changed.now().flatMap(KeyNode::value)).contains("theirs");
+            assertThat(changed.wanted().flatMap(KeyNode::value)).contains(Bytes.of("1"));
+            assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
         });
         assertThat(cluster.value("/k")).contains("theirs");
         assertThat(keeper.journal().nextUndo())
@@ -186,7 +188,7 @@ class JournaledKeysTest {
     @Test
     void aKeyThatSomeoneMadeAgainIsNotReplacedByUndoingItsRemoval() {
         long read = cluster.put("/k", "1").node().modifiedIndex();
-        keys.write(new Write.DeleteIf("/k", Condition.prevIndex(read)));
+        keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(read)));
         cluster.put("/k", "theirs");
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
         assertThat(cluster.value("/k")).contains("theirs");
@@ -197,7 +199,7 @@ class JournaledKeysTest {
         cluster.put("/d/a/x", "1");
         cluster.put("/d/b", "2");
         cluster.put("/d/_hidden", "3");
-        keys.write(new Write.DeleteTree("/d"));
+        keys.write(new Write.DeleteTree(Key.of("/d")));
         assertThat(cluster.paths()).isEmpty();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.paths()).containsExactly("/d", "/d/a", "/d/a/x", "/d/b");
@@ -208,11 +210,11 @@ class JournaledKeysTest {
     @Test
     void redoingARemovalLeavesADirectoryInWhichSomeoneHasPutSomething() {
         cluster.put("/d/a", "1");
-        keys.write(new Write.DeleteTree("/d"));
+        keys.write(new Write.DeleteTree(Key.of("/d")));
         undo();
         cluster.put("/d/new", "theirs");
         TaskReport report = redo();
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain("/d"));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/d")));
         assertThat(cluster.paths()).containsExactly("/d", "/d/new");
     }
 
@@ -221,20 +223,20 @@ class JournaledKeysTest {
         for (int i = 0; i < 4; i++) {
             cluster.put("/d/" + i, "");
         }
-        keys.write(new Write.DeleteTree("/d"));
+        keys.write(new Write.DeleteTree(Key.of("/d")));
         assertThat(cluster.paths()).isEmpty();
         assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
                 .isFalse();
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/d", UndoRefusal.TOO_LARGE));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.TOO_LARGE));
     }
 
     @Test
     void changesThatBelongTogetherAreOneEntryAndUndoneTogether() {
         cluster.put("/a/k", "1");
         KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        move.create("/b/k", "1", Ttl.NONE);
-        move.write(new Write.DeleteIf("/a/k", Condition.prevIndex(index("/a/k"))));
-        move.write(new Write.DeleteDirectory("/a"));
+        move.create(Key.of("/b/k"), Bytes.of("1"), Ttl.NONE);
+        move.write(new Write.DeleteIf(Key.of("/a/k"), Condition.prevIndex(index("/a/k"))));
+        move.write(new Write.DeleteDirectory(Key.of("/a")));
         assertThat(keeper.journal().entries()).hasSize(1);
         assertThat(undo().doneCount()).isEqualTo(3);
         assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b");
@@ -242,8 +244,8 @@ class JournaledKeysTest {
 
     @Test
     void aTimeToLiveComesBackWithWhatIsLeftOfIt() {
-        keys.create("/k", "1", new Ttl.Seconds(60));
-        keys.save("/k", "1", Ttl.NONE, index("/k"));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
         now = NOON.plusSeconds(20);
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.takeWrites().getLast())
@@ -254,9 +256,9 @@ class JournaledKeysTest {
 
     @Test
     void aValueComesBackWithoutTouchingTheTimeToLive() {
-        keys.create("/k", "1", new Ttl.Seconds(60));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
-        keys.save("/k", "2", same, index("/k"));
+        keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));
         now = NOON.plusSeconds(90);
         assertThat(undo().isAllDone()).as("somebody has renewed it").isTrue();
         assertThat(cluster.takeWrites().getLast())
@@ -266,43 +268,44 @@ class JournaledKeysTest {
 
     @Test
     void whatWouldHaveExpiredByNowIsNotBroughtBack() {
-        keys.create("/k", "1", new Ttl.Seconds(60));
-        keys.write(new Write.DeleteIf("/k", Condition.prevIndex(index("/k"))));
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(index("/k"))));
         now = NOON.plusSeconds(60);
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.EXPIRED));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.EXPIRED));
     }
 
     @Test
     void theTimeOfADirectoryIsTakenBackOnlyWhileItIsWhatWasWritten() {
         cluster.mkdir("/d");
-        keys.write(new Write.UpdateDirectory("/d", new Ttl.Seconds(60)));
-        keys.write(new Write.UpdateDirectory("/d", new Ttl.Seconds(90)));
+        keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(60)));
+        keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(90)));
         now = NOON.plusSeconds(10);
         assertThat(undo().isAllDone()).isTrue();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.node("/d").flatMap(KeyNode::ttl)).isEmpty();
         redo();
-        cluster.write(new Write.UpdateDirectory("/d", new Ttl.Seconds(5)));
+        cluster.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(5)));
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
     }
 
     @Test
     void whatWasNotDoneIsNotInTheJournalAndWhatMayHaveBeenIs() {
         cluster.answerNextWrite(new WriteResult.Conflict());
-        keys.save("/k", "1", Ttl.NONE, 7);
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
         cluster.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
-        keys.save("/k", "1", Ttl.NONE, 7);
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
         assertThat(keeper.journal().entries()).isEmpty();
         cluster.answerNextWrite(new WriteResult.Unknown("x"));
-        keys.save("/k", "1", Ttl.NONE, 7);
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible("/k", UndoRefusal.OUTCOME_UNKNOWN));
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
+        assertThat(undo().failures())
+                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.OUTCOME_UNKNOWN));
     }
 
     @Test
     void undoingEndsWhenNobodyAnswersAndCanBeTakenUpAgain() {
         KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
-        both.create("/a", "1", Ttl.NONE);
-        both.create("/b", "2", Ttl.NONE);
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         cluster.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
         TaskReport stopped = undo();
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
@@ -313,24 +316,24 @@ class JournaledKeysTest {
 
     @Test
     void anotherChangeLeavesNothingToRedo() {
-        keys.create("/a", "1", Ttl.NONE);
+        keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         undo();
         assertThat(keeper.journal().nextRedo()).isPresent();
-        keys.create("/b", "1", Ttl.NONE);
+        keys.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
         assertThat(keeper.journal().nextRedo()).isEmpty();
     }
 
     @Test
     void theOldestEntriesAreForgottenAtTheLimits() {
         for (String key : List.of("/1", "/2", "/3")) {
-            keys.create(key, "", Ttl.NONE);
+            keys.create(Key.of(key), Bytes.of(""), Ttl.NONE);
         }
         assertThat(keeper.journal().entries()).hasSize(3);
-        keys.create("/4", "", Ttl.NONE);
+        keys.create(Key.of("/4"), Bytes.of(""), Ttl.NONE);
         assertThat(keeper.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/2", "/3", "/4");
-        keys.create("/5", "x".repeat(200), Ttl.NONE);
+        keys.create(Key.of("/5"), Bytes.of("x".repeat(200)), Ttl.NONE);
         assertThat(keeper.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/5");
@@ -339,26 +342,26 @@ class JournaledKeysTest {
     @Test
     void valuesWithLostBytesAreNamedBeforeTheyAreWrittenBack() {
         long read = cluster.put("/k", "a\uFFFDb").node().modifiedIndex();
-        keys.save("/k", "2", Ttl.NONE, read);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = keeper.journal().entries().getFirst();
-        assertThat(UndoRun.damaged(entry, Direction.UNDO)).containsExactly("/k");
+        assertThat(UndoRun.damaged(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
         assertThat(UndoRun.damaged(entry, Direction.REDO)).isEmpty();
     }
 
     @Test
     void refreshesAndHiddenKeysAreToldForNoWatchDoes() {
-        keys.create("/k", "1", Ttl.NONE);
-        keys.create("/_h/k", "1", Ttl.NONE);
-        keys.write(new Write.Refresh("/k", new Ttl.Seconds(5), Optional.empty()));
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
+        keys.write(new Write.Refresh(Key.of("/k"), new Ttl.Seconds(5), Optional.empty()));
         undo();
-        assertThat(told).extracting(event -> event.node().key()).containsExactly("/_h/k", "/k");
+        assertThat(told).extracting(event -> event.node().key()).containsExactly(Key.of("/_h/k"), Key.of("/k"));
     }
 
     @Test
     void aCancelledUndoLeavesTheRestAsItIs() {
         KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
-        both.create("/a", "1", Ttl.NONE);
-        both.create("/b", "2", Ttl.NONE);
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         JournalEntry entry = keeper.journal().entries().getFirst();
         TaskReport report = new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
             @Override
@@ -377,10 +380,10 @@ class JournaledKeysTest {
     void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
         cluster.put("/a", "1");
         KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        move.create("/b", "1", Ttl.NONE);
+        move.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
         cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
-        move.write(new Write.Delete("/a"));
-        assertThat(undo().failures()).contains(new TaskFailure.Impossible("/b", UndoRefusal.ONLY_COPY));
+        move.write(new Write.Delete(Key.of("/a")));
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRefusal.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }
 

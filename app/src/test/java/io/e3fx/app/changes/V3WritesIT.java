@@ -23,8 +23,10 @@ import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -106,7 +108,7 @@ abstract class V3WritesIT {
     @Test
     void aLostResponseDoesNotRevokeTheNewLease() {
         AtomicBoolean wasLost = loseResponseWhen(() -> curl.get("/a").equals("v"), () -> {});
-        WriteResult result = task(Activity.WRITE).create("/a", "v", new Ttl.Seconds(600));
+        WriteResult result = task(Activity.WRITE).create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
         assertThat(wasLost).isTrue();
         assertThat(result).isInstanceOf(WriteResult.Done.class);
         assertThat(curl.get("/a")).isEqualTo("v");
@@ -116,7 +118,8 @@ abstract class V3WritesIT {
     void aRejectedWriteRevokesTheNewLease() throws Exception {
         curl.put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create("/a", "v", new Ttl.Seconds(600))).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
+                .isInstanceOf(WriteResult.NotDone.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
 
@@ -144,7 +147,7 @@ abstract class V3WritesIT {
     void undoOfAnEditOrOfATtlChangeKeepsTheLease() throws Exception {
         long lease = putLeased("/a");
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
-            keys.save("/a", "edited", ttl, read("/a").modifiedIndex());
+            keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modifiedIndex());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
             assertThat(curl.get("/a")).isEqualTo("v");
             assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
@@ -154,10 +157,10 @@ abstract class V3WritesIT {
     @Test
     void undoDoesNotRestoreAKeyWhoseLeaseIsGone() throws Exception {
         long lease = putLeased("/a");
-        keys.write(new Write.Delete("/a"));
+        keys.write(new Write.Delete(Key.of("/a")));
         other.leases().revoke(lease);
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible("/a", UndoRefusal.EXPIRED));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRefusal.EXPIRED));
         assertThat(curl.get("/a")).isEmpty();
     }
 
@@ -166,7 +169,9 @@ abstract class V3WritesIT {
         curl.put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
         curl.put("/a", "theirs");
-        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly("/a", "/b");
+        assertThat(take(Direction.UNDO).failures())
+                .extracting(TaskFailure::key)
+                .containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(curl.get("/b")).isEqualTo("only copy");
     }
 
@@ -175,8 +180,9 @@ abstract class V3WritesIT {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey("/b/1").orElseThrow().keys()).containsExactly("/b/1", "/b/2", "/b/3");
-        assertThat(other.leases().ofKey("/b/4").orElseThrow().keys()).containsExactly("/b/4");
+        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
+                .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
+        assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
         assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain())
                 .as("skips the preview")
                 .isFalse();
@@ -184,8 +190,8 @@ abstract class V3WritesIT {
 
     @Test
     void aKeyHasATtlUntilItIsGone() {
-        assertThat(keys.create("/a", "v", new Ttl.Seconds(2))).isInstanceOf(WriteResult.Done.class);
-        while (keys.read("/a") instanceof ReadResult.Found(KeyNode node, var _)) {
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2))).isInstanceOf(WriteResult.Done.class);
+        while (keys.read(Key.of("/a")) instanceof ReadResult.Found(KeyNode node, var _)) {
             assertThat(node.ttl()).isPresent();
         }
     }
@@ -194,7 +200,8 @@ abstract class V3WritesIT {
     void anUnguardedDirectoryDeleteIsNotSentTwice() {
         curl.put("/d/old", "v");
         loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeleteTree("/d"))).isInstanceOf(WriteResult.Unknown.class);
+        assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d"))))
+                .isInstanceOf(WriteResult.Unknown.class);
         assertThat(curl.get("/d/new")).isEqualTo("v");
     }
 
@@ -220,8 +227,8 @@ abstract class V3WritesIT {
         assertThat(report.totalCount()).isEqualTo(5);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder("/d/modified", "/d/sub/new")
-                .allMatch(key -> curl.get(key).equals("theirs"));
+                .containsExactlyInAnyOrder(Key.of("/d/modified"), Key.of("/d/sub/new"))
+                .allMatch(key -> curl.get(key.toString()).equals("theirs"));
         assertThat(keysOf(lease)).isEmpty();
     }
 
@@ -229,8 +236,8 @@ abstract class V3WritesIT {
     void aRestoredKeyReturnsToItsLeaseIfThatStillExists() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
-        other.write(new Write.Delete("/restored/alive"));
-        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted("/restored", 10_000);
+        other.write(new Write.Delete(Key.of("/restored/alive")));
+        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
         List<TransferPlan.Item> items = deleted.changes().stream()
                 .map(event -> event.prevNode().orElseThrow())
                 .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
@@ -252,11 +259,11 @@ abstract class V3WritesIT {
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
         assertThat(curl.get("/a/sub/two")).isEqualTo("2");
-        assertThat(keys.read("/b")).isInstanceOf(ReadResult.Missing.class);
+        assertThat(keys.read(Key.of("/b"))).isInstanceOf(ReadResult.Missing.class);
 
         assertThat(take(Direction.REDO).failures()).isEmpty();
         assertThat(curl.get("/b/sub/two")).isEqualTo("2");
-        assertThat(keys.read("/a")).isInstanceOf(ReadResult.Missing.class);
+        assertThat(keys.read(Key.of("/a"))).isInstanceOf(ReadResult.Missing.class);
     }
 
     @Test
@@ -289,17 +296,19 @@ abstract class V3WritesIT {
     private long putLeased(String... paths) throws Exception {
         long lease = other.leases().grant(Duration.ofSeconds(600));
         for (String path : paths) {
-            other.write(new Write.Set(path, "v", new Ttl.OnLease(lease)));
+            other.write(new Write.Set(Key.of(path), Bytes.of("v"), new Ttl.OnLease(lease)));
         }
         return lease;
     }
 
     private List<String> keysOf(long lease) throws Exception {
-        return other.leases().read(lease).orElseThrow().keys();
+        return other.leases().read(lease).orElseThrow().keys().stream()
+                .map(Key::toString)
+                .toList();
     }
 
     private KeyNode read(String path) {
-        return ((ReadResult.Found) keys.read(path)).node();
+        return ((ReadResult.Found) keys.read(Key.of(path))).node();
     }
 
     private KeyAccess task(Activity activity) {
@@ -307,8 +316,8 @@ abstract class V3WritesIT {
     }
 
     private TransferPlan plan(Kind kind, String source, String target) {
-        var result =
-                new TransferSurvey(keys, LIMITS, CLOCK).survey(Transfer.to(kind, source, target), () -> false, _ -> {});
+        var result = new TransferSurvey(keys, LIMITS, CLOCK)
+                .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

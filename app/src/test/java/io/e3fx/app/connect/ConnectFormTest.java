@@ -7,8 +7,8 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v3.KeyNames;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +34,10 @@ class ConnectFormTest {
                 .access();
         assertThat(access.credentials())
                 .hasValueSatisfying(u -> assertThat(u.user()).isEqualTo("ada"));
-        assertThat(access.start()).isEqualTo("/app/team");
+        assertThat(access.start()).isEqualTo(Key.of("/app/team"));
         assertThat(access.title()).isEqualTo("ada@h:1/app/team");
         assertThat(access.cautions()).containsExactly(WriteCaution.READ_ONLY);
-        assertThat(ConnectForm.of("h:1").access().start()).isEqualTo("/");
+        assertThat(ConnectForm.of("h:1").access().start()).isEqualTo(Key.ROOT);
         assertThat(access.addresses().reachable())
                 .hasSize(2)
                 .containsEntry(Endpoint.parse("http://10.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:12379"));
@@ -51,11 +51,11 @@ class ConnectFormTest {
                         "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
                 .access()
                 .with(ApiVersion.V3);
-        assertThat(access.start()).isEqualTo(KeyNames.path("app:team", ':'));
-        assertThat(access.title()).isEqualTo("h:1/app/team v3");
+        assertThat(access.start()).isEqualTo(Key.parse("app:team", ':'));
+        assertThat(access.title()).isEqualTo("h:1/app:team v3");
         assertThat(access.path("app:team")).isEqualTo(access.start());
-        assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo("/");
-        assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo("/a:b/c");
+        assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo(Key.ROOT);
+        assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo(Key.of("/a:b/c"));
         assertThat(access.identity())
                 .isNotEqualTo(ConnectForm.of("h:1").access().identity());
     }

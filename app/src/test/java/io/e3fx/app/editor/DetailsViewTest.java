@@ -13,6 +13,7 @@ import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -58,14 +59,14 @@ class DetailsViewTest implements EditorActions {
     void aRevisionAfterBillionsOfWritesIsWhole(FxRobot robot) {
         keys.countFrom(9_876_543_209L);
         keys.put("/k", "v");
-        robot.interact(() -> model.choose(java.util.Optional.of("/k")));
+        robot.interact(() -> model.choose(java.util.Optional.of(Key.of("/k"))));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
     }
 
     @Override
-    public void open(String path) {}
+    public void open(Key path) {}
 
     @Override
     public void delete(KeyNode node) {}
@@ -76,7 +77,7 @@ class DetailsViewTest implements EditorActions {
     }
 
     @Override
-    public void bringBack(String path) {}
+    public void bringBack(Key path) {}
 
     @Override
     public void copy(String text, String what) {}

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.compare.MergeProgress;
+import io.e3fx.app.session.Format1Files;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,10 +23,29 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DraftFilesTest {
 
-    private static final Draft DRAFT = new Draft(key("/a/b", "old", 5), "new \u00e9\r\n\uD800\u0000");
+    private static final Draft DRAFT = new Draft(key("/a/b", "old", 5), Bytes.of("new \u00e9\r\n\uD800\u0000"));
 
     @TempDir
     Path folder;
+
+    @Test
+    void draftsOfFormat1AreReadAndCanBeSavedAndRemoved(@TempDir Path recorded) throws Exception {
+        Format1Files.copy("drafts", recorded);
+        DraftFiles files = new DraftFiles(recorded, DraftLimits.DEFAULTS);
+        List<Draft> drafts = files.load().drafts();
+        assertThat(drafts).extracting(Draft::key).containsExactlyInAnyOrderElementsOf(Format1Files.KEYS);
+        for (Draft draft : drafts) {
+            assertThat(draft.base().value()).contains(Bytes.of("old \u00fc"));
+            assertThat(draft.base().modifiedIndex()).isEqualTo(7);
+            assertThat(draft.text().toArray()).containsExactly('n', 0x80, 0xc3, 0xbc);
+            files.save(draft);
+        }
+        assertThat(files.load().drafts()).containsExactlyInAnyOrderElementsOf(drafts);
+        for (Draft draft : drafts) {
+            files.remove(draft);
+        }
+        assertThat(recorded).isEmptyDirectory();
+    }
 
     @Test
     void aDraftComesBackAsItWas() throws IOException {
@@ -36,16 +58,17 @@ class DraftFilesTest {
     @Test
     void aDraftKeepsTheLeaseOfItsKey() throws IOException {
         KeyNode leased = new KeyNode(
-                "/a",
-                Optional.of("old"),
+                Key.of("/a"),
+                Optional.of(Bytes.of("old")),
                 false,
                 Optional.of(Instant.EPOCH),
                 Optional.empty(),
                 List.of(),
                 5,
                 5,
-                Long.MIN_VALUE + 1);
-        Draft draft = new Draft(leased, "new");
+                Long.MIN_VALUE + 1,
+                0);
+        Draft draft = new Draft(leased, Bytes.of("new"));
         files().save(draft);
         assertThat(files().load().drafts()).containsExactly(draft);
     }
@@ -80,7 +103,7 @@ class DraftFilesTest {
 
     @Test
     void theDraftOfAKeyThatExpiresIsForgottenToo() throws IOException {
-        Draft draft = new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), "x");
+        Draft draft = new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), Bytes.of("x"));
         files().save(draft);
         files().remove(draft);
         assertThat(files().load().drafts()).isEmpty();
@@ -88,7 +111,7 @@ class DraftFilesTest {
 
     @Test
     void theDraftOfASecondWindowIsNotRemoved() throws IOException {
-        Draft other = new Draft(key("/a/b", "old", 5), "typed elsewhere");
+        Draft other = new Draft(key("/a/b", "old", 5), Bytes.of("typed elsewhere"));
         files().save(other);
         files().remove(DRAFT);
         assertThat(files().load().drafts()).isEqualTo(List.of(other));
@@ -103,7 +126,7 @@ class DraftFilesTest {
 
     @Test
     void aFileThatWasCutAnywhereIsSetAsideAndTheOthersComeBack() throws IOException {
-        Draft other = new Draft(key("/other", "x", 6), "y");
+        Draft other = new Draft(key("/other", "x", 6), Bytes.of("y"));
         files().save(DRAFT);
         Path cut = file();
         String whole = Files.readString(cut);

@@ -6,6 +6,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyNodes;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +36,8 @@ class DraftKeeperTest {
 
     private final Drafts.Listener listener = new Drafts.Listener() {
         @Override
-        public void restored(List<String> drafts) {
-            restored.add(drafts);
+        public void restored(List<Key> drafts) {
+            restored.add(drafts.stream().map(Key::toString).toList());
         }
 
         @Override
@@ -53,13 +55,13 @@ class DraftKeeperTest {
     void aDraftIsThereAgainWhenTheClusterIsOpenedAgain() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
-        first.choose(Optional.of("/k"));
+        first.choose(Optional.of(Key.of("/k")));
         first.edit();
-        first.type("mine");
+        first.type(Bytes.of("mine"));
         EditorViewModel second = open("one");
         assertThat(restored.getLast()).isEqualTo(List.of("/k"));
-        second.choose(Optional.of("/k"));
-        assertThat(second.stateProperty().get().typed()).contains("mine");
+        second.choose(Optional.of(Key.of("/k")));
+        assertThat(second.stateProperty().get().typed()).contains(Bytes.of("mine"));
         open("another");
         assertThat(restored).as("of another cluster").hasSize(1);
     }
@@ -68,12 +70,12 @@ class DraftKeeperTest {
     void aDraftOnAKeyThatWasChangedMeanwhileIsAConflictAndNotLost() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
-        first.choose(Optional.of("/k"));
+        first.choose(Optional.of(Key.of("/k")));
         first.edit();
-        first.type("mine");
+        first.type(Bytes.of("mine"));
         keys.put("/k", "theirs");
         EditorViewModel second = open("one");
-        second.choose(Optional.of("/k"));
+        second.choose(Optional.of(Key.of("/k")));
         assertThat(second.stateProperty().get())
                 .isInstanceOfSatisfying(
                         EditState.Editing.class,
@@ -84,9 +86,9 @@ class DraftKeeperTest {
     void aDraftThatWasSavedOrGivenUpIsForgotten() {
         keys.put("/k", "old");
         EditorViewModel editor = open("one");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine");
+        editor.type(Bytes.of("mine"));
         editor.save();
         open("one");
         assertThat(restored).isEmpty();
@@ -102,14 +104,14 @@ class DraftKeeperTest {
         assertThat(troubles).isEmpty();
         type(editor, "/c", "3");
         type(editor, "/c", "34");
-        assertThat(troubles).isEqualTo(List.of(new Drafts.Trouble.NoRoom(List.of("/c"))));
+        assertThat(troubles).isEqualTo(List.of(new Drafts.Trouble.NoRoom(List.of(Key.of("/c")))));
         open("one");
         assertThat(restored.getLast()).containsExactlyInAnyOrder("/a", "/b");
     }
 
     @Test
     void theRoomIsForSoManyDraftsAndSoManyBytes() {
-        Draft draft = new Draft(KeyNodes.key("/k", "", 1), "x".repeat(98));
+        Draft draft = new Draft(KeyNodes.key("/k", "", 1), Bytes.of("x".repeat(98)));
         assertThat(draft.bytes()).isEqualTo(200);
         DraftLimits limits = new DraftLimits(3, 401);
         assertThat(limits.haveRoom(List.of(draft, draft))).isTrue();
@@ -126,14 +128,14 @@ class DraftKeeperTest {
             type(editor, "/k" + number, "mine");
         }
         keys.put("/one more", "x");
-        editor.choose(Optional.of("/one more"));
+        editor.choose(Optional.of(Key.of("/one more")));
         editor.edit();
         assertThat(editor.stateProperty().get())
                 .isEqualTo(
                         new EditState.Viewing(keys.node("/one more").orElseThrow(), EditState.Remark.TOO_MANY_DRAFTS));
-        editor.choose(Optional.of("/k7"));
+        editor.choose(Optional.of(Key.of("/k7")));
         editor.save();
-        editor.choose(Optional.of("/one more"));
+        editor.choose(Optional.of(Key.of("/one more")));
         editor.edit();
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Editing.class);
     }
@@ -161,10 +163,10 @@ class DraftKeeperTest {
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = join(drafts);
         EditorViewModel second = join(drafts);
-        second.choose(Optional.of("/k"));
+        second.choose(Optional.of(Key.of("/k")));
         second.edit();
         type(first, "/k", "mine");
-        second.type("other");
+        second.type(Bytes.of("other"));
         assertThat(second.stateProperty().get()).isEqualTo(elsewhere());
         second.edit();
         assertThat(second.stateProperty().get()).isEqualTo(elsewhere());
@@ -173,7 +175,7 @@ class DraftKeeperTest {
         assertThat(restored.getLast()).containsExactly("/b", "/k");
         first.revert();
         type(second, "/k", "other");
-        assertThat(second.draftKeys()).containsExactlyInAnyOrder("/b", "/k");
+        assertThat(second.draftKeys()).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/k"));
     }
 
     @Test
@@ -186,12 +188,12 @@ class DraftKeeperTest {
         type(first, "/k", "mine");
         page.unsubscribe();
         assertThat(restored).isEqualTo(List.of(List.of("/k")));
-        second.choose(Optional.of("/k"));
-        second.type("mine, longer");
+        second.choose(Optional.of(Key.of("/k")));
+        second.type(Bytes.of("mine, longer"));
         other.unsubscribe();
         EditorViewModel third = join(drafts);
-        third.choose(Optional.of("/k"));
-        assertThat(third.stateProperty().get().typed()).contains("mine, longer");
+        third.choose(Optional.of(Key.of("/k")));
+        assertThat(third.stateProperty().get().typed()).contains(Bytes.of("mine, longer"));
         third.save();
         open("one");
         assertThat(restored).as("the file is gone with the draft").hasSize(2);
@@ -221,9 +223,9 @@ class DraftKeeperTest {
         if (keys.node(key).isEmpty()) {
             keys.put(key, "old");
         }
-        editor.choose(Optional.of(key));
+        editor.choose(Optional.of(Key.of(key)));
         editor.edit();
-        editor.type(text);
+        editor.type(Bytes.of(text));
     }
 
     /** As the application does that was started again. */

@@ -13,6 +13,8 @@ import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,9 +28,10 @@ class EditStateTest {
     private static final Note NONE = new Note.None();
     private static final Problem PROBLEM = new Problem.Unreachable("nobody");
 
-    private final EditState viewing =
-            EditState.initial().next(new Input.Chosen(Optional.of("/k"))).next(new Input.Read(BASE));
-    private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed("mine"));
+    private final EditState viewing = EditState.initial()
+            .next(new Input.Chosen(Optional.of(Key.of("/k"))))
+            .next(new Input.Read(BASE));
+    private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
     private final EditState saving = typed.next(new Input.Save());
 
     @Test
@@ -39,12 +42,12 @@ class EditStateTest {
     @Test
     void anAnswerAboutAnotherKeyIsPassedOver() {
         assertThat(viewing.next(new Input.Read(key("/other", "x", 9)))).isEqualTo(viewing);
-        assertThat(viewing.next(new Input.NotThere("/other"))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.NotThere(Key.of("/other")))).isEqualTo(viewing);
     }
 
     @Test
     void nothingIsTypedBeforeEditingBegins() {
-        assertThat(viewing.next(new Input.Typed("x"))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.Typed(Bytes.of("x")))).isEqualTo(viewing);
     }
 
     @Test
@@ -74,21 +77,22 @@ class EditStateTest {
     @Test
     void aConflictShowsTheirsAndKeepsMine() {
         EditState comparing = saving.next(new Input.Refused());
-        assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, "mine"));
+        assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
         assertThat(comparing.next(new Input.Read(NEWER)))
-                .isEqualTo(new Editing(BASE, "mine", new Theirs.Changed(NEWER), new Note.Conflict()));
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), new Note.Conflict()));
     }
 
     @Test
     void aConflictWithARemovalKeepsMine() {
-        assertThat(saving.next(new Input.Refused()).next(new Input.NotThere("/k")))
-                .isEqualTo(new Editing(BASE, "mine", new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
+        assertThat(saving.next(new Input.Refused()).next(new Input.NotThere(Key.of("/k"))))
+                .isEqualTo(new Editing(
+                        BASE, Bytes.of("mine"), new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
     }
 
     @Test
     void keepingMineBuildsOnTheirIndex() {
         EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
-        assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, "mine", SAME, NONE));
+        assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
     }
 
     @Test
@@ -108,22 +112,22 @@ class EditStateTest {
     void anUnansweredSaveThatDoesNotShowIsSaidToBeUnknown() {
         EditState resolving = saving.next(new Input.Unanswered("lost"));
         assertThat(resolving.next(new Input.Read(BASE)))
-                .isEqualTo(new Editing(BASE, "mine", SAME, new Note.Unknown("lost")));
-        assertThat(resolving.next(new Input.NotRead("/k", PROBLEM)))
-                .isEqualTo(new Editing(BASE, "mine", SAME, new Note.Unknown("lost")));
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
+        assertThat(resolving.next(new Input.NotRead(Key.of("/k"), PROBLEM)))
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
     }
 
     @Test
     void aSaveThatWasSurelyNotDoneLeavesTheDraft() {
         assertThat(saving.next(new Input.NotSaved(PROBLEM)))
-                .isEqualTo(new Editing(BASE, "mine", SAME, new Note.Failed(PROBLEM)));
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Failed(PROBLEM)));
     }
 
     @Test
     void aChangeOnTheServerWhileTypingNeverTouchesTheDraft() {
         EditState changed = typed.next(new Input.ServerChanged(NEWER));
-        assertThat(changed).isEqualTo(new Editing(BASE, "mine", new Theirs.Changed(NEWER), NONE));
-        assertThat(changed.next(new Input.Typed("mine 2")).typed()).contains("mine 2");
+        assertThat(changed).isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), NONE));
+        assertThat(changed.next(new Input.Typed(Bytes.of("mine 2"))).typed()).contains(Bytes.of("mine 2"));
     }
 
     @Test
@@ -134,29 +138,32 @@ class EditStateTest {
 
     @Test
     void aRemovalOnTheServerWhileTypingNeverTouchesTheDraft() {
-        EditState removed = typed.next(new Input.ServerRemoved("/k", 9, Removal.DELETED));
-        assertThat(removed).isEqualTo(new Editing(BASE, "mine", new Theirs.Removed(9, Removal.DELETED), NONE));
+        EditState removed = typed.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+        assertThat(removed)
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
         assertThat(removed.next(new Input.Save())).isEqualTo(removed);
-        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone("/k", Removal.DELETED));
+        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
     }
 
     @Test
     void whileReadingTheNewestValueIsShown() {
         assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
         assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
-        assertThat(viewing.next(new Input.ServerRemoved("/k", 9, Removal.DELETED)))
-                .isEqualTo(new EditState.Gone("/k", Removal.DELETED));
+        assertThat(viewing.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED)))
+                .isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
     }
 
     @Test
     void aDraftWithReplacementCharactersIsSavedOnlyAfterAWarning() {
-        EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed("a\uFFFD\uFFFD"));
+        EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("a\uFFFD\uFFFD")));
         assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
         EditState warned = lossy.next(new Input.Save());
         assertThat(warned)
-                .isEqualTo(new Editing(BASE, "a\uFFFD\uFFFD", SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
+                .isEqualTo(new Editing(
+                        BASE, Bytes.of("a\uFFFD\uFFFD"), SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
         assertThat(warned.next(new Input.Save())).isEqualTo(warned);
-        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, "a\uFFFD\uFFFD", SAME));
+        assertThat(warned.next(new Input.SaveAnyway()))
+                .isEqualTo(new EditState.Saving(BASE, Bytes.of("a\uFFFD\uFFFD"), SAME));
     }
 
     @Test
@@ -164,58 +171,63 @@ class EditStateTest {
         KeyNode json = key("/k", "{\"a\": 1}", 5);
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
-                .next(new Input.Typed("{\"a\": 1"))
+                .next(new Input.Typed(Bytes.of("{\"a\": 1")))
                 .next(new Input.Save());
         assertThat(warned)
                 .isInstanceOfSatisfying(
                         Editing.class, editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
-        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(json, "{\"a\": 1", SAME));
-        assertThat(warned.next(new Input.Typed("{\"a\": 2}")).next(new Input.Save()))
-                .isEqualTo(new EditState.Saving(json, "{\"a\": 2}", SAME));
+        assertThat(warned.next(new Input.SaveAnyway()))
+                .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 1"), SAME));
+        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save()))
+                .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 2}"), SAME));
     }
 
     @Test
     void aWarningIsAboutTheDraftAsItWas() {
-        EditState warned =
-                viewing.next(new Input.Begin()).next(new Input.Typed("\uFFFD")).next(new Input.Save());
-        assertThat(warned.next(new Input.Typed("\uFFFD2"))).isEqualTo(new Editing(BASE, "\uFFFD2", SAME, NONE));
-        assertThat(warned.next(new Input.Typed("mine")).next(new Input.Save())).isEqualTo(saving);
+        EditState warned = viewing.next(new Input.Begin())
+                .next(new Input.Typed(Bytes.of("\uFFFD")))
+                .next(new Input.Save());
+        assertThat(warned.next(new Input.Typed(Bytes.of("\uFFFD2"))))
+                .isEqualTo(new Editing(BASE, Bytes.of("\uFFFD2"), SAME, NONE));
+        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save()))
+                .isEqualTo(saving);
     }
 
     @Test
     void aDraftWithReplacementCharactersIsCreatedAgainOnlyAfterAWarning() {
         EditState removed = viewing.next(new Input.Begin())
-                .next(new Input.Typed("\uFFFD"))
-                .next(new Input.ServerRemoved("/k", 9, Removal.DELETED));
+                .next(new Input.Typed(Bytes.of("\uFFFD")))
+                .next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
         EditState warned = removed.next(new Input.CreateAgain());
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE,
-                        "\uFFFD",
+                        Bytes.of("\uFFFD"),
                         new Theirs.Removed(9, Removal.DELETED),
                         new Note.Warned(new ValueWarning.LostBytes(1))));
-        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, "\uFFFD", SAME));
+        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, Bytes.of("\uFFFD"), SAME));
     }
 
     @Test
     void aKeyThatIsMadeAgainIsShownAgain() {
-        assertThat(new EditState.Gone("/k", Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
+        assertThat(new EditState.Gone(Key.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
                 .isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
     void anotherTimeToLiveOfTheSameValueIsNoChangeOfSomeoneElse() {
         KeyNode renewed = expiring("/k", "old", 8, Instant.EPOCH);
-        assertThat(typed.next(new Input.ServerChanged(renewed))).isEqualTo(new Editing(renewed, "mine", SAME, NONE));
-        assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, "mine", SAME, NONE));
+        assertThat(typed.next(new Input.ServerChanged(renewed)))
+                .isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
+        assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
     }
 
     @Test
     void aSaveThatARenewalHasOvertakenIsToBeSentOnceMore() {
         KeyNode renewed = key("/k", "old", 8);
         EditState refused = saving.next(new Input.Refused()).next(new Input.Read(renewed));
-        assertThat(refused).isEqualTo(new Editing(renewed, "mine", SAME, new Note.Renewed()));
-        assertThat(refused.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, "mine", SAME));
+        assertThat(refused).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
+        assertThat(refused.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
     }
 
     @Test
@@ -223,7 +235,7 @@ class EditStateTest {
         KeyNode back = key("/k", "old", 9);
         EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(back)))
-                .isEqualTo(new Editing(back, "mine", SAME, new Note.Renewed()));
+                .isEqualTo(new Editing(back, Bytes.of("mine"), SAME, new Note.Renewed()));
     }
 
     @Test
@@ -238,22 +250,22 @@ class EditStateTest {
     @Test
     void whatIsMergedIsSavedOverWhatWasPutIntoIt() {
         EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
-        EditState merged = conflict.next(new Input.Merged("both", NEWER));
-        assertThat(merged).isEqualTo(new Editing(NEWER, "both", SAME, NONE));
-        assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, "both", SAME));
+        EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
+        assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
+        assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
     }
 
     @Test
     void whatChangedDuringAMergeIsStillToBeMerged() {
         KeyNode newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
-        assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged("both", NEWER)))
-                .isEqualTo(new Editing(NEWER, "both", new Theirs.Changed(newest), NONE));
+        assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(newest), NONE));
         KeyNode back = key("/k", "old", 9);
-        assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged("both", NEWER)))
-                .isEqualTo(new Editing(NEWER, "both", new Theirs.Changed(back), NONE));
-        assertThat(conflict.next(new Input.ServerRemoved("/k", 9, Removal.DELETED))
-                        .next(new Input.Merged("both", NEWER)))
-                .isEqualTo(new Editing(NEWER, "both", new Theirs.Removed(9, Removal.DELETED), NONE));
+        assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(back), NONE));
+        assertThat(conflict.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED))
+                        .next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Removed(9, Removal.DELETED), NONE));
     }
 }

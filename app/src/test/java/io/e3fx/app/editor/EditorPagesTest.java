@@ -9,6 +9,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +28,9 @@ class EditorPagesTest {
         edit("/k", "mine");
         pages.toggleDraftChange();
         keys.put("/other", "x");
-        editor.choose(Optional.of("/other"));
+        editor.choose(Optional.of(Key.of("/other")));
         assertThat(page()).isInstanceOf(Page.Value.class);
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         assertThat(page()).isInstanceOf(Page.DraftChange.class);
         editor.save();
         assertThat(page()).isInstanceOf(Page.Value.class);
@@ -68,8 +70,8 @@ class EditorPagesTest {
         merge().choose(Answer.BOTH);
         MergeViewModel before = merge();
         keys.put("/other", "x");
-        editor.choose(Optional.of("/other"));
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/other")));
+        editor.choose(Optional.of(Key.of("/k")));
         assertThat(merge()).isSameAs(before);
     }
 
@@ -85,7 +87,7 @@ class EditorPagesTest {
         EditorViewModel next = new EditorViewModel(keys, background, () -> Instant.EPOCH);
         try (EditorPages nextPages = new EditorPages(next, background)) {
             next.restore(List.of(kept()));
-            next.choose(Optional.of("/k"));
+            next.choose(Optional.of(Key.of("/k")));
             Page.Merging back = (Page.Merging) nextPages.pageProperty().get();
             MergeViewModel.State.Ready ready =
                     (MergeViewModel.State.Ready) back.merge().stateProperty().get();
@@ -98,7 +100,7 @@ class EditorPagesTest {
                     ((MergeViewModel.State.Ready) back.merge().stateProperty().get())
                             .text()
                             .text());
-            assertThat(next.draftsProperty().get().get("/k").merge()).isEmpty();
+            assertThat(next.draftsProperty().get().get(Key.of("/k")).merge()).isEmpty();
             next.save();
         }
         assertThat(keys.value("/k")).contains("by hand\n1 mine\n1 theirs\nb\nc\nd\n2 theirs\n");
@@ -138,13 +140,13 @@ class EditorPagesTest {
 
     private void edit(String key, String draft, String base) {
         keys.put(key, base);
-        editor.choose(Optional.of(key));
+        editor.choose(Optional.of(Key.of(key)));
         editor.edit();
-        editor.type(draft);
+        editor.type(Bytes.of(draft));
     }
 
     private Draft kept() {
-        return editor.draftsProperty().get().get("/k");
+        return editor.draftsProperty().get().get(Key.of("/k"));
     }
 
     private String text() {

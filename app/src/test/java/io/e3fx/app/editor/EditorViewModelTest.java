@@ -8,6 +8,8 @@ import io.e3fx.app.keys.KeyNodes;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,9 +27,9 @@ class EditorViewModelTest {
     @Test
     void aSaveReplacesWhatWasRead() {
         keys.put("/k", "old");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("new");
+        editor.type(Bytes.of("new"));
         editor.save();
         assertThat(keys.value("/k")).contains("new");
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
@@ -41,22 +43,22 @@ class EditorViewModelTest {
                 new Background(Runnable::run, new FxMailbox(Runnable::run)),
                 () -> Instant.EPOCH,
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
-        knowing.choose(Optional.of("/large"));
+        knowing.choose(Optional.of(Key.of("/large")));
         assertThat(knowing.stateProperty().get().shown()).contains(directory);
-        knowing.choose(Optional.of("/k"));
+        knowing.choose(Optional.of(Key.of("/k")));
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 
     @Test
     void aKeyThatWasChangedMeanwhileIsNotOverwritten() {
         keys.put("/k", "old");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine");
+        editor.type(Bytes.of("mine"));
         keys.put("/k", "theirs");
         editor.save();
         assertThat(keys.value("/k")).contains("theirs");
-        assertThat(editor.stateProperty().get().typed()).contains("mine");
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
         editor.keepMine();
         editor.save();
         assertThat(keys.value("/k")).contains("mine");
@@ -65,9 +67,9 @@ class EditorViewModelTest {
     @Test
     void anUnansweredSaveIsResolvedByReading() {
         keys.put("/k", "old");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine");
+        editor.type(Bytes.of("mine"));
         keys.answerNextWrite(new WriteResult.Unknown("lost"));
         editor.save();
         assertThat(editor.stateProperty().get())
@@ -80,15 +82,15 @@ class EditorViewModelTest {
     void aDraftComesBackWithItsKey() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine");
-        editor.choose(Optional.of("/other"));
-        assertThat(editor.draftKeys()).isEqualTo(Set.of("/k"));
+        editor.type(Bytes.of("mine"));
+        editor.choose(Optional.of(Key.of("/other")));
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
-            assertThat(editing.draft()).isEqualTo("mine");
+            assertThat(editing.draft()).isEqualTo(Bytes.of("mine"));
             assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class);
         });
     }
@@ -96,12 +98,12 @@ class EditorViewModelTest {
     @Test
     void bytesThatAreNoTextAreOverwrittenOnlyAfterAWarning() {
         keys.put("/k", "a\uFFFD");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("b\uFFFD");
+        editor.type(Bytes.of("b\uFFFD"));
         editor.save();
         assertThat(keys.value("/k")).contains("a\uFFFD");
-        assertThat(editor.draftKeys()).isEqualTo(Set.of("/k"));
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
         editor.saveAnyway();
         assertThat(keys.value("/k")).contains("b\uFFFD");
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
@@ -110,22 +112,22 @@ class EditorViewModelTest {
     @Test
     void aSaveAfterAWarningStillComparesWithWhatWasRead() {
         keys.put("/k", "a\uFFFD");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("b\uFFFD");
+        editor.type(Bytes.of("b\uFFFD"));
         editor.save();
         keys.put("/k", "theirs");
         editor.saveAnyway();
         assertThat(keys.value("/k")).contains("theirs");
-        assertThat(editor.stateProperty().get().typed()).contains("b\uFFFD");
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("b\uFFFD"));
     }
 
     @Test
     void aRemovedKeyWithBytesThatAreNoTextIsCreatedAgainAfterAWarning() {
         keys.put("/k", "old");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("\uFFFD");
+        editor.type(Bytes.of("\uFFFD"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.remove("/k"))));
         editor.createAgain();
         assertThat(keys.value("/k")).isEmpty();
@@ -136,9 +138,9 @@ class EditorViewModelTest {
     @Test
     void aDraftOfAKeyThatWasRemovedCanBeCreatedAgain() {
         keys.put("/k", "old");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine");
+        editor.type(Bytes.of("mine"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.remove("/k"))));
         editor.createAgain();
         assertThat(keys.value("/k")).contains("mine");
@@ -148,14 +150,14 @@ class EditorViewModelTest {
     void whatIsOpenIsShownAtOnceWhenItIsChosenAgainAndFollowsTheWatchMeanwhile() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.choose(Optional.of("/k"));
-        editor.keepOpen(List.of("/k", "/other"));
-        editor.choose(Optional.of("/other"));
+        editor.choose(Optional.of(Key.of("/k")));
+        editor.keepOpen(List.of(Key.of("/k"), Key.of("/other")));
+        editor.choose(Optional.of(Key.of("/other")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         assertThat(states)
                 .first()
                 .isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
@@ -166,31 +168,31 @@ class EditorViewModelTest {
         keys.put("/k", "old");
         keys.put("/d", "old");
         keys.put("/other", "x");
-        editor.keepOpen(List.of("/k", "/d", "/other"));
-        editor.choose(Optional.of("/d"));
+        editor.keepOpen(List.of(Key.of("/k"), Key.of("/d"), Key.of("/other")));
+        editor.choose(Optional.of(Key.of("/d")));
         editor.edit();
-        editor.type("mine");
-        editor.choose(Optional.of("/k"));
-        editor.choose(Optional.of("/other"));
-        editor.keepOpen(List.of("/other"));
+        editor.type(Bytes.of("mine"));
+        editor.choose(Optional.of(Key.of("/k")));
+        editor.choose(Optional.of(Key.of("/other")));
+        editor.keepOpen(List.of(Key.of("/other")));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.choose(Optional.of("/k"));
-        assertThat(states).first().isEqualTo(new EditState.Loading("/k"));
-        editor.choose(Optional.of("/d"));
-        assertThat(editor.stateProperty().get().typed()).contains("mine");
+        editor.choose(Optional.of(Key.of("/k")));
+        assertThat(states).first().isEqualTo(new EditState.Loading(Key.of("/k")));
+        editor.choose(Optional.of(Key.of("/d")));
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
     }
 
     @Test
     void aSaveComparesWithWhatWasMergedAndLosesNobodysLine() {
         keys.put("/k", "a\nb\nc\n");
-        editor.choose(Optional.of("/k"));
+        editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
-        editor.type("mine\nb\nc\n");
+        editor.type(Bytes.of("mine\nb\nc\n"));
         keys.put("/k", "a\nb\ntheirs\n");
         editor.save();
-        editor.useMerged("mine\nb\ntheirs\n", keys.node("/k").orElseThrow());
+        editor.useMerged(Bytes.of("mine\nb\ntheirs\n"), keys.node("/k").orElseThrow());
         editor.save();
         assertThat(keys.value("/k")).contains("mine\nb\ntheirs\n");
     }

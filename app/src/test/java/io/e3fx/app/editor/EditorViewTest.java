@@ -10,7 +10,9 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +90,7 @@ class EditorViewTest implements EditorActions {
         robot.clickOn("#answer-THEIRS");
         assertThat(shown(robot)).contains("all settled");
         robot.clickOn("#use-merged");
-        assertThat(model.stateProperty().get().typed()).contains("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n");
+        assertThat(model.stateProperty().get().typed()).contains(Bytes.of("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n"));
         robot.clickOn("#save");
         assertThat(keys.value("/k")).contains("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n");
     }
@@ -101,7 +103,7 @@ class EditorViewTest implements EditorActions {
         robot.push(KeyCode.SHORTCUT, KeyCode.A).write("by hand");
         assertThat(shown(robot)).contains("all settled");
         robot.clickOn("#use-merged");
-        assertThat(model.stateProperty().get().typed()).contains("by hand");
+        assertThat(model.stateProperty().get().typed()).contains(Bytes.of("by hand"));
     }
 
     @Test
@@ -109,7 +111,7 @@ class EditorViewTest implements EditorActions {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#answer-THEIRS").clickOn("#cancel-merge");
-        assertThat(model.stateProperty().get().typed()).contains("mine\n");
+        assertThat(model.stateProperty().get().typed()).contains(Bytes.of("mine\n"));
         assertThat(robot.lookup("#use-merged").tryQuery()).isEmpty();
     }
 
@@ -145,7 +147,7 @@ class EditorViewTest implements EditorActions {
         assertThat(robot.lookup("#find-query").queryAll())
                 .as("the value's own bar")
                 .isEmpty();
-        assertThat(model.stateProperty().get().typed()).contains("A\nb\nword\nmy word\n");
+        assertThat(model.stateProperty().get().typed()).contains(Bytes.of("A\nb\nword\nmy word\n"));
     }
 
     @Test
@@ -158,7 +160,7 @@ class EditorViewTest implements EditorActions {
         awaitCount(robot, "1 of 2");
         robot.clickOn("#find-replacement").write("d ").clickOn("#find-replace-all");
         robot.clickOn("#use-merged");
-        assertThat(model.stateProperty().get().typed()).contains("x\nb\nd mine\nd theirs\n");
+        assertThat(model.stateProperty().get().typed()).contains(Bytes.of("x\nb\nd mine\nd theirs\n"));
     }
 
     private static void awaitCount(FxRobot robot, String count) {
@@ -202,9 +204,9 @@ class EditorViewTest implements EditorActions {
     void aRemovalOfOnesOwnIsToldAsSuchEvenOfADirectoryAbove(FxRobot robot) {
         keys.put("/d/k", "green");
         robot.interact(() -> {
-            model.choose(Optional.of("/d/k"));
+            model.choose(Optional.of(Key.of("/d/k")));
             model.edit();
-            model.type("red");
+            model.type(Bytes.of("red"));
         });
         Event removal = keys.remove("/d");
         own.note(removal, "together with others");
@@ -225,9 +227,9 @@ class EditorViewTest implements EditorActions {
     private void edit(FxRobot robot, String base, String draft) {
         keys.put("/k", base);
         robot.interact(() -> {
-            model.choose(Optional.of("/k"));
+            model.choose(Optional.of(Key.of("/k")));
             model.edit();
-            model.type(draft);
+            model.type(Bytes.of(draft));
         });
     }
 
@@ -245,7 +247,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Override
-    public void open(String path) {}
+    public void open(Key path) {}
 
     @Override
     public void delete(KeyNode node) {}
@@ -259,5 +261,5 @@ class EditorViewTest implements EditorActions {
     }
 
     @Override
-    public void bringBack(String path) {}
+    public void bringBack(Key path) {}
 }

@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
-    public Optional<String> way(String key, long modifiedIndex) {
+    public Optional<String> way(Key key, long modifiedIndex) {
         return Optional.ofNullable(ways.get(modifiedIndex));
     }
 

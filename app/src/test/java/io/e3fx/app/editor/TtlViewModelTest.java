@@ -8,7 +8,9 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -37,7 +39,8 @@ class TtlViewModelTest {
         KeyNode node = show("/k", Ttl.NONE);
         model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last())
-                .isEqualTo(new Write.Swap("/k", "v", new Ttl.Seconds(60), Condition.prevIndex(node.modifiedIndex())));
+                .isEqualTo(new Write.Swap(
+                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Condition.prevIndex(node.modifiedIndex())));
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Fine());
     }
 
@@ -47,14 +50,16 @@ class TtlViewModelTest {
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
                 .isEqualTo(new Write.Refresh(
-                        "/k", new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modifiedIndex()))));
+                        Key.of("/k"), new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modifiedIndex()))));
     }
 
     @Test
     void theTimeIsTakenAwayByComparing() {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
-        assertThat(last()).isEqualTo(new Write.Swap("/k", "v", Ttl.NONE, Condition.prevIndex(node.modifiedIndex())));
+        assertThat(last())
+                .isEqualTo(new Write.Swap(
+                        Key.of("/k"), Bytes.of("v"), Ttl.NONE, Condition.prevIndex(node.modifiedIndex())));
     }
 
     @Test
@@ -62,11 +67,11 @@ class TtlViewModelTest {
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.TELL);
-        assertThat(last()).isEqualTo(new Write.UpdateDirectory("/d", new Ttl.Seconds(60)));
+        assertThat(last()).isEqualTo(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(60)));
         model.set(Duration.ofSeconds(5), Notice.QUIET);
-        assertThat(last()).isEqualTo(new Write.Refresh("/d", new Ttl.Seconds(5), Optional.empty()));
+        assertThat(last()).isEqualTo(new Write.Refresh(Key.of("/d"), new Ttl.Seconds(5), Optional.empty()));
         model.remove();
-        assertThat(last()).isEqualTo(new Write.UpdateDirectory("/d", Ttl.NONE));
+        assertThat(last()).isEqualTo(new Write.UpdateDirectory(Key.of("/d"), Ttl.NONE));
     }
 
     @Test
@@ -102,7 +107,16 @@ class TtlViewModelTest {
     @Test
     void aLeasedKeyIsExtendedFromItsLastRenewalAfterAConfirmation() {
         model.show(new KeyNode(
-                "/k", Optional.of("v"), false, Optional.of(Instant.EPOCH), Optional.empty(), List.of(), 1, 1, 7));
+                Key.of("/k"),
+                Optional.of(Bytes.of("v")),
+                false,
+                Optional.of(Instant.EPOCH),
+                Optional.empty(),
+                List.of(),
+                1,
+                1,
+                7,
+                1));
         model.renewed(Instant.EPOCH.plusSeconds(120));
         model.extend(Duration.ofSeconds(60), Notice.QUIET);
         model.set(Duration.ofSeconds(60), Notice.QUIET);
@@ -115,7 +129,7 @@ class TtlViewModelTest {
     }
 
     private KeyNode show(String key, Ttl ttl) {
-        keys.write(new Write.Create(key, "v", ttl));
+        keys.write(new Write.Create(Key.of(key), Bytes.of("v"), ttl));
         KeyNode node = keys.node(key).orElseThrow();
         model.show(node);
         return node;

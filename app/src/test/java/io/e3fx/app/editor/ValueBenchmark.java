@@ -14,6 +14,7 @@ import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ class ValueBenchmark {
     }
 
     private void open(FxRobot robot, String key) throws Exception {
-        robot.interact(() -> model.choose(Optional.of(key)));
+        robot.interact(() -> model.choose(Optional.of(Key.of(key))));
         await(() -> model.stateProperty().get() instanceof EditState.Viewing);
         StallMeter.settle();
     }
@@ -197,7 +198,7 @@ class ValueBenchmark {
 
     private static final class NoActions implements EditorActions {
         @Override
-        public void open(String path) {}
+        public void open(Key path) {}
 
         @Override
         public void delete(KeyNode node) {}
@@ -211,6 +212,6 @@ class ValueBenchmark {
         }
 
         @Override
-        public void bringBack(String path) {}
+        public void bringBack(Key path) {}
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.KeyNodes;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +17,7 @@ class EventRingTest {
 
     private static final Instant NOW = Instant.EPOCH;
 
-    private final EventRing ring = new EventRing(Watch.subtree("/app"));
+    private final EventRing ring = new EventRing(Watch.subtree(Key.of("/app")));
 
     @Test
     void whatIsKnownFromHistoryAndWasSeenIsOneEventWithItsTime() {
@@ -39,14 +40,14 @@ class EventRingTest {
 
     @Test
     void ofAKeyWhatIsBelowItsNameIsLeftOut() {
-        EventRing one = new EventRing(Watch.key("/app"));
+        EventRing one = new EventRing(Watch.key(Key.of("/app")));
         assertThat(one.add(seen(set("/app", 1)))).isTrue();
         assertThat(one.add(seen(set("/app/a", 2)))).isFalse();
     }
 
     @Test
     void aDirectoryAboveTakesThePlaceWithIt() {
-        EventRing deep = new EventRing(Watch.key("/app/in/a"));
+        EventRing deep = new EventRing(Watch.key(Key.of("/app/in/a")));
         deep.add(seen(KeyNodes.removal(Action.DELETE, "/app", true, 5)));
         assertThat(deep.newestFirst()).hasSize(1);
     }

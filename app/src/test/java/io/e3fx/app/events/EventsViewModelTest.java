@@ -10,6 +10,7 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
@@ -52,12 +53,12 @@ class EventsViewModelTest {
 
     @Test
     void withoutHistoryAnotherPlaceBeginsWithWhatWasSeenOfIt() {
-        EventsViewModel model = new EventsViewModel("/", Optional.empty(), background, () -> now);
+        EventsViewModel model = new EventsViewModel(Key.ROOT, Optional.empty(), background, () -> now);
         model.watchedProperty().set(true);
         now = Instant.ofEpochSecond(10);
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a/x", 4), changed("/b/x", 5)));
         now = Instant.ofEpochSecond(20);
-        model.follow(Watch.subtree("/a"));
+        model.follow(Watch.subtree(Key.of("/a")));
         assertThat(keys(model)).containsExactly("/a/x");
         assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Untold(Instant.ofEpochSecond(10)));
     }
@@ -83,23 +84,24 @@ class EventsViewModelTest {
         model.lookFurther();
         model.accept(List.of(new WatchUpdate.Reload(8)));
         model.lookFurther();
-        model.follow(Watch.subtree("/a"));
+        model.follow(Watch.subtree(Key.of("/a")));
         assertThat(limits).containsExactly(1_000L, 10_000L, 20_000L, 1_000L, 10_000L, 1_000L);
     }
 
     private EventsViewModel withHistory() {
         PastKeys past = new PastKeys(new FakeKeys(), (key, _, maxRevisions, sink) -> {
-            asked.add(key);
+            asked.add(key.toString());
             limits.add(maxRevisions);
             history.forEach(sink);
             return COVERAGE;
         });
-        return new EventsViewModel("/", Optional.of(past), background, () -> now);
+        return new EventsViewModel(Key.ROOT, Optional.of(past), background, () -> now);
     }
 
     private static List<String> keys(EventsViewModel model) {
         return model.stateProperty().get().events().stream()
                 .map(seen -> seen.event().node().key())
+                .map(Key::toString)
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -42,22 +43,22 @@ class WatchedKeysViewModelTest {
 
     @Test
     void whatOthersDoToAMarkedKeyOrBelowAMarkedDirectoryIsTold() {
-        marked.toggle("/key");
-        marked.toggle("/app");
+        marked.toggle(Key.of("/key"));
+        marked.toggle(Key.of("/app"));
         accept(keys.put("/key", "1"), keys.put("/key2", "1"), keys.put("/app/in/it", "1"));
         assertThat(told()).containsExactly("CREATED /app/in/it", "CREATED /key");
         accept(keys.put("/key", "2"), keys.remove("/app"));
         assertThat(told()).startsWith("DELETED /app", "CHANGED /key").hasSize(4);
         model.forget();
         assertThat(told()).isEmpty();
-        marked.toggle("/key");
+        marked.toggle(Key.of("/key"));
         accept(keys.put("/key", "3"));
         assertThat(told()).isEmpty();
     }
 
     @Test
     void onesOwnChangesAreNotToldAlsoWhenTheirAnswersComeLate() {
-        marked.toggle("/key");
+        marked.toggle(Key.of("/key"));
         Event early = keys.put("/key", "1");
         own.add(early.node().modifiedIndex());
         accept(early);
@@ -78,7 +79,7 @@ class WatchedKeysViewModelTest {
                 WatchedKeysViewModel.PAUSE,
                 new Background(_ -> {}, new FxMailbox(Runnable::run)),
                 () -> now[0]);
-        marked.toggle("/key");
+        marked.toggle(Key.of("/key"));
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
         patient.tell();
         assertThat(patient.unseenProperty().get()).isEmpty();
@@ -89,7 +90,7 @@ class WatchedKeysViewModelTest {
 
     @Test
     void aStormIsBounded() {
-        marked.toggle("/many");
+        marked.toggle(Key.of("/many"));
         accept(IntStream.rangeClosed(0, EventRing.MOST)
                 .mapToObj(number -> keys.put("/many/" + number, ""))
                 .toArray(Event[]::new));

@@ -14,7 +14,9 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +56,8 @@ class DifferenceSurveyTest {
     }
 
     private static Map<String, Kind> kinds(Differences differences) {
-        return differences.list().stream().collect(Collectors.toMap(KeyDifference::key, KeyDifference::kind));
+        return differences.list().stream()
+                .collect(Collectors.toMap(one -> one.key().toString(), KeyDifference::kind));
     }
 
     private TaskReport run(DifferenceRun run) {
@@ -88,7 +91,7 @@ class DifferenceSurveyTest {
                         .filter(one -> one.kind() == Kind.BLOCKED)
                         .flatMap(one -> one.here().stream())
                         .map(KeyNode::key))
-                .containsExactly("/app/way");
+                .containsExactly(Key.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
 
@@ -98,7 +101,7 @@ class DifferenceSurveyTest {
         here.put("/app/b", "1");
         here.put("/app/c", "1");
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
-        TaskReport report = run(differences.taking(Set.of("/app/a", "/app/c", "/app/d")));
+        TaskReport report = run(differences.taking(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
         assertThat(here.value("/app/a")).contains("2");
@@ -110,7 +113,7 @@ class DifferenceSurveyTest {
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.THERE);
         here.put("/app/a", "theirs");
-        assertThat(run(differences.taking(Set.of("/app/a"))).failures())
+        assertThat(run(differences.taking(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
                 .isInstanceOf(TaskFailure.Changed.class);
         assertThat(here.value("/app/a")).contains("theirs");
@@ -126,7 +129,7 @@ class DifferenceSurveyTest {
                 .ofDirectory(
                         there,
                         Transfer.Kind.TAKE_OVER,
-                        new Transfer.Route("/", "/copy"),
+                        new Transfer.Route(Key.ROOT, Key.of("/copy")),
                         Scope.BOTH,
                         () -> false,
                         _ -> {});
@@ -146,10 +149,19 @@ class DifferenceSurveyTest {
 
     @Test
     void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
-        KeyNode leased =
-                new KeyNode("/a", Optional.of("v"), false, Optional.empty(), Optional.empty(), List.of(), 1, 1, 7);
+        KeyNode leased = new KeyNode(
+                Key.of("/a"),
+                Optional.of(Bytes.of("v")),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                1,
+                1,
+                7,
+                1);
         FileContents contents = KeyNaming.of(V2.with(ApiVersion.V3))
-                .contents(List.of(new Subtree(List.of(leased))), "/", FileContents.Naming.WHOLE);
+                .contents(List.of(new Subtree(List.of(leased))), Key.ROOT, FileContents.Naming.WHOLE);
         assertThat(contents.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
     }
 
@@ -161,7 +173,7 @@ class DifferenceSurveyTest {
         List<KeyNode> wanted = found(result).list().stream()
                 .map(one -> one.wanted().orElseThrow())
                 .toList();
-        assertThat(naming.contents(List.of(new Subtree(wanted)), "/", FileContents.Naming.RELATIVE)
+        assertThat(naming.contents(List.of(new Subtree(wanted)), Key.ROOT, FileContents.Naming.RELATIVE)
                         .entries())
                 .containsExactlyInAnyOrder(new FileEntry("d", "3"), new FileEntry("d/e", "4"));
     }

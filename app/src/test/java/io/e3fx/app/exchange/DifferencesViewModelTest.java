@@ -11,6 +11,7 @@ import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,7 @@ class DifferencesViewModelTest {
         model.look(() -> survey.ofDirectory(
                 there,
                 Transfer.Kind.TAKE_OVER,
-                new Transfer.Route("/", "/"),
+                new Transfer.Route(Key.ROOT, Key.ROOT),
                 DifferenceSurvey.Scope.BOTH,
                 () -> false,
                 _ -> {}));

@@ -10,6 +10,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class ExportViewModelTest {
         keys.put("/app/port", "1");
         keys.mkdir("/app/empty");
         model.formatProperty().set(FileFormat.ENV);
-        model.read(List.of("/app"));
+        model.read(List.of(Key.of("/app")));
         assertThat(ready().beginning()).isEqualTo("port=1\ndb_host=h\n");
         assertThat(ready().losses().names())
                 .isEqualTo(Map.of(
@@ -64,7 +65,7 @@ class ExportViewModelTest {
         keys.put("/app/a/x", "1");
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);
-        model.read(List.of("/app/a", "/app/b"));
+        model.read(List.of(Key.of("/app/a"), Key.of("/app/b")));
         assertThat(ready().beginning()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
         model.formatProperty().set(FileFormat.ETCDCTL);
         assertThat(ready().beginning()).as("/app/b in base64").contains("L2FwcC9i");
@@ -74,7 +75,7 @@ class ExportViewModelTest {
     void aFolderIsMadeAnewOrNotAtAll() throws Exception {
         keys.put("/app/in/a", "1");
         model.formatProperty().set(FileFormat.FOLDER);
-        model.read(List.of("/"));
+        model.read(List.of(Key.ROOT));
         Path folder = home.resolve("keys");
         assertThat(write(folder)).isEqualTo(new Written.Done(folder));
         assertThat(folder.resolve("app/in/a")).hasContent("1");
@@ -86,7 +87,7 @@ class ExportViewModelTest {
         for (int i = 0; i < FileLimits.MOST_KEYS; i++) {
             keys.put("/app/" + i, "");
         }
-        model.read(List.of("/app"));
+        model.read(List.of(Key.of("/app")));
         assertThat(model.stateProperty().get())
                 .isInstanceOfSatisfying(
                         State.Unread.class,

@@ -2,7 +2,7 @@ package io.e3fx.app.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 /** What a format can not have is told before anything is written. */
 class FormatFittingTest {
 
-    private static final String BYTES = ByteText.of(new byte[] {(byte) 0xff});
+    private static final Bytes BYTES = Bytes.of(new byte[] {(byte) 0xff});
 
     private static FileContents fit(FileFormat format, FileEntry... entries) {
         return FormatFitting.fit(new FileContents(List.of(entries), Losses.NONE), format, '/');
     }
 
     private static List<String> names(FileContents contents) {
-        return contents.entries().stream().map(FileEntry::name).toList();
+        return contents.entries().stream().map(entry -> entry.name().text()).toList();
     }
 
     @Test
@@ -45,8 +45,8 @@ class FormatFittingTest {
 
     @Test
     void bytesAndTimesAreToldWhereTheyStay() {
-        FileEntry bytes = new FileEntry("bytes", BYTES);
-        FileEntry timed = new FileEntry("timed", "1", Optional.of(Duration.ofSeconds(9)));
+        FileEntry bytes = new FileEntry(Bytes.of("bytes"), BYTES);
+        FileEntry timed = new FileEntry(Bytes.of("timed"), Bytes.of("1"), Optional.of(Duration.ofSeconds(9)));
         assertThat(fit(FileFormat.PROPERTIES, bytes, timed).losses().names())
                 .isEqualTo(Map.of(Loss.BYTES, List.of("bytes"), Loss.TIME, List.of("timed")));
         assertThat(fit(FileFormat.CSV, bytes, timed).losses()).isEqualTo(Losses.NONE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class KeyFilesTest {
             assertThat(read.entries())
                     .containsExactly(
                             new FileEntry("city", "Zürich"),
-                            new FileEntry("port", "0123", Optional.of(Duration.ofMinutes(1))));
+                            new FileEntry(Bytes.of("port"), Bytes.of("0123"), Optional.of(Duration.ofMinutes(1))));
         }
     }
 
@@ -73,7 +74,7 @@ class KeyFilesTest {
         assertThat(read("t.csv", table.replace("60,", "60")).entries())
                 .containsExactly(
                         new FileEntry("city", "Zürich"),
-                        new FileEntry("port", "0123", Optional.of(Duration.ofMinutes(1))));
+                        new FileEntry(Bytes.of("port"), Bytes.of("0123"), Optional.of(Duration.ofMinutes(1))));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.e3fx.app.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,13 +109,13 @@ class RoundTripTest {
         int count = 1 + random.nextInt(5);
         for (int i = 0; i < count; i++) {
             String name = join(random, NAMES, 1 + random.nextInt(3), "/");
-            String value = join(random, AWKWARD, random.nextInt(4), "");
+            Bytes value = Bytes.of(join(random, AWKWARD, random.nextInt(4), ""));
             if (random.nextInt(8) == 0) {
-                value += ByteText.of(new byte[] {(byte) 0xff, 0, (byte) random.nextInt()});
+                value = value.concat(Bytes.of(new byte[] {(byte) 0xff, 0, (byte) random.nextInt()}));
             }
             Optional<Duration> ttl = random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
             if (!name.isEmpty()) {
-                entries.put(name, new FileEntry(name, value, ttl));
+                entries.put(name, new FileEntry(Bytes.of(name), value, ttl));
             }
         }
         return List.copyOf(entries.values());

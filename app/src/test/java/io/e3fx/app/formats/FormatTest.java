@@ -2,6 +2,7 @@ package io.e3fx.app.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +193,7 @@ class FormatTest {
                 "'A=1\nB=2'       | 'A=1\nB'          |"
             })
     void breakingAValidValueIsWarnedOf(String before, String value, Format broken) {
-        assertThat(ValueWarning.of(before, value)).satisfies(warning -> {
+        assertThat(ValueWarning.of(Bytes.of(before), Bytes.of(value))).satisfies(warning -> {
             if (broken == null) {
                 assertThat(warning).isEmpty();
             } else {

@@ -2,6 +2,7 @@ package io.e3fx.app.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -171,8 +172,8 @@ class FormatsTest {
 
     @Test
     void aReplacementCharacterIsWarnedOf() {
-        assertThat(ValueWarning.of("", "plain")).isEmpty();
-        assertThat(ValueWarning.of("", "a\uFFFDb\uFFFD")).contains(new ValueWarning.LostBytes(2));
+        assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("plain"))).isEmpty();
+        assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("a\uFFFDb\uFFFD"))).contains(new ValueWarning.LostBytes(2));
     }
 
     @Test

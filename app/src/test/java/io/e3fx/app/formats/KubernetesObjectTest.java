@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import org.junit.jupiter.api.Test;
 
 class KubernetesObjectTest {
@@ -32,8 +32,8 @@ class KubernetesObjectTest {
         return message.build().toByteString();
     }
 
-    private static String value(String kind, ByteString object) {
-        return ByteText.of(ByteString.copyFromUtf8("k8s\0")
+    private static Bytes value(String kind, ByteString object) {
+        return Bytes.of(ByteString.copyFromUtf8("k8s\0")
                 .concat(message(message("v1", kind), object, "", ""))
                 .toByteArray());
     }
@@ -79,10 +79,9 @@ class KubernetesObjectTest {
 
     @Test
     void whatIsDamagedIsNone() {
-        String value = value("Pod", message(message("a")));
-        assertThat(KubernetesObject.text(value.substring(0, value.length() - 5)))
-                .isEmpty();
-        assertThat(KubernetesObject.text("k8s\0")).isPresent();
-        assertThat(KubernetesObject.text("k8s")).isEmpty();
+        Bytes value = value("Pod", message(message("a")));
+        assertThat(KubernetesObject.text(value.slice(0, value.size() - 5))).isEmpty();
+        assertThat(KubernetesObject.text(Bytes.of("k8s\0"))).isPresent();
+        assertThat(KubernetesObject.text(Bytes.of("k8s"))).isEmpty();
     }
 }

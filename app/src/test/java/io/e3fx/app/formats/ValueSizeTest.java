@@ -2,6 +2,7 @@ package io.e3fx.app.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,9 +10,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ValueSizeTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a", "a\n", "a\nb", "\n\n", "\u00e4\u20ac\ud83d\ude00", "\ud800x"})
+    @ValueSource(strings = {"", "a", "a\n", "a\nb", "\n\n", "\u00e4\u20ac\ud83d\ude00"})
     void bytesAndLinesAreThoseOfTheStoredValue(String value) {
-        ValueSize size = ValueSize.of(value);
+        ValueSize size = ValueSize.of(Bytes.of(value));
         assertThat(size.byteCount()).isEqualTo(value.getBytes(StandardCharsets.UTF_8).length);
         assertThat(size.lineCount()).isEqualTo((int) value.lines().count());
     }

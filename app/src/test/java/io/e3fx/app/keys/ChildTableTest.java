@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,11 +36,11 @@ class ChildTableTest {
 
     @Start
     void start(Stage stage) {
-        table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), opened::add);
+        table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), key -> opened.add(key.toString()));
         stage.setScene(new Scene(table, 500, 280));
         stage.show();
         table.show(Children.of(Stream.concat(
-                        Stream.of(TreeEntry.directory("/d/sub", 3), TIMED),
+                        Stream.of(TreeEntry.directory(Key.of("/d/sub"), 3), TIMED),
                         IntStream.range(1, 100)
                                 .mapToObj(i -> TreeEntry.of(KeyNodes.key("/d/k%03d".formatted(i), "v", i))))
                 .toList()));
@@ -85,7 +86,7 @@ class ChildTableTest {
     }
 
     private static TreeEntry v3Directory(String key, long modifiedIndex) {
-        return new TreeEntry(key, true, "", Optional.empty(), 0, modifiedIndex, 0);
+        return new TreeEntry(Key.of(key), true, "", Optional.empty(), 0, modifiedIndex, 0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.e3fx.app.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.launcher.client.Key;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,28 +16,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FxExtension.class)
 class ClipboardKeysTest {
 
-    private static final TreeLine DIRECTORY = line(TreeEntry.directory("/d", 1), TreeLine.State.CLOSED);
+    private static final TreeLine DIRECTORY = line(TreeEntry.directory(Key.of("/d"), 1), TreeLine.State.CLOSED);
     private static final TreeLine KEY = line(TreeEntry.of(KeyNodes.key("/d/k", "v", 1)), TreeLine.State.LEAF);
-    private static final TreeLine ROOT = line(TreeEntry.directory("/", 1), TreeLine.State.OPEN);
+    private static final TreeLine ROOT = line(TreeEntry.directory(Key.ROOT, 1), TreeLine.State.OPEN);
 
     @Test
     void aDirectoryTakesWhatIsDroppedAndAKeyPassesItToTheDirectoryThatHoldsIt() {
-        ClipboardKeys held = new ClipboardKeys(List.of("/a", "/b"), TreeDrops.Kind.MOVE);
-        assertThat(held.target(DIRECTORY)).contains("/d");
-        assertThat(held.target(KEY)).contains("/d");
-        assertThat(held.target(new TreeLine(new TreeRow.Loading("/d", 0, 0), 1, TreeLine.State.LEAF)))
-                .contains("/d");
+        ClipboardKeys held = new ClipboardKeys(List.of(Key.of("/a"), Key.of("/b")), TreeDrops.Kind.MOVE);
+        assertThat(held.target(DIRECTORY)).contains(Key.of("/d"));
+        assertThat(held.target(KEY)).contains(Key.of("/d"));
+        assertThat(held.target(new TreeLine(new TreeRow.Loading(Key.of("/d"), 0, 0), 1, TreeLine.State.LEAF)))
+                .contains(Key.of("/d"));
     }
 
     @Test
     void nothingGoesIntoItselfOrWhereItIsAlready() {
-        assertThat(new ClipboardKeys(List.of("/d"), TreeDrops.Kind.COPY).target(KEY))
+        assertThat(new ClipboardKeys(List.of(Key.of("/d")), TreeDrops.Kind.COPY).target(KEY))
                 .isEmpty();
-        assertThat(new ClipboardKeys(List.of("/a"), TreeDrops.Kind.MOVE).target(ROOT))
+        assertThat(new ClipboardKeys(List.of(Key.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))
                 .isEmpty();
-        assertThat(new ClipboardKeys(List.of("/a"), TreeDrops.Kind.COPY).target(ROOT))
-                .contains("/");
-        assertThat(new ClipboardKeys(List.of("/"), TreeDrops.Kind.COPY).target(DIRECTORY))
+        assertThat(new ClipboardKeys(List.of(Key.of("/a")), TreeDrops.Kind.COPY).target(ROOT))
+                .contains(Key.ROOT);
+        assertThat(new ClipboardKeys(List.of(Key.ROOT), TreeDrops.Kind.COPY).target(DIRECTORY))
                 .isEmpty();
     }
 
@@ -45,17 +46,17 @@ class ClipboardKeysTest {
         List<String> told = new ArrayList<>();
         TreeDrops drops = new TreeDrops() {
             @Override
-            public void transfer(List<String> keys, String directory, Kind kind) {
+            public void transfer(List<Key> keys, Key directory, Kind kind) {
                 told.add(kind + " " + keys + " " + directory);
             }
 
             @Override
-            public void files(List<Path> files, String directory) {
+            public void files(List<Path> files, Key directory) {
                 told.add("FILES " + files + " " + directory);
             }
 
             @Override
-            public void prepareFiles(List<String> keys) {}
+            public void prepareFiles(List<Key> keys) {}
 
             @Override
             public boolean isPreparingFiles() {
@@ -63,12 +64,12 @@ class ClipboardKeysTest {
             }
 
             @Override
-            public List<Path> preparedFiles(List<String> keys) {
+            public List<Path> preparedFiles(List<Key> keys) {
                 return List.of();
             }
         };
         TreeDrag drag = new TreeDrag(null, drops, _ -> KEY, _ -> {}, _ -> {});
-        drag.take(List.of("/a"));
+        drag.take(List.of(Key.of("/a")));
         assertThat(drag.drop(DIRECTORY, List.of(), TreeDrops.Kind.COPY)).isTrue();
         assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY))
                 .isTrue();

@@ -1,7 +1,9 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +17,8 @@ public final class KeyNodes {
 
     public static KeyNode key(String key, String value, long modifiedIndex) {
         return new KeyNode(
-                key,
-                Optional.of(value),
+                Key.of(key),
+                Optional.of(Bytes.of(value)),
                 false,
                 Optional.empty(),
                 Optional.empty(),
@@ -27,8 +29,8 @@ public final class KeyNodes {
 
     public static KeyNode expiring(String key, String value, long modifiedIndex, Instant expiration) {
         return new KeyNode(
-                key,
-                Optional.of(value),
+                Key.of(key),
+                Optional.of(Bytes.of(value)),
                 false,
                 Optional.of(expiration),
                 Optional.of(Duration.ofSeconds(1)),
@@ -39,7 +41,7 @@ public final class KeyNodes {
 
     public static KeyNode directory(String key, long modifiedIndex, KeyNode... children) {
         return new KeyNode(
-                key,
+                Key.of(key),
                 Optional.empty(),
                 true,
                 Optional.empty(),
@@ -49,13 +51,30 @@ public final class KeyNodes {
                 modifiedIndex);
     }
 
+    /** The line of a key or directory. */
+    static LineId line(String key) {
+        return LineId.of(Key.of(key));
+    }
+
+    /** A line as tests name it. */
+    static String text(LineId id) {
+        return id.key() + (id.isRemark() ? "//remark" : "");
+    }
+
     public static Event set(KeyNode node) {
         return new Event(Action.SET, node, Optional.empty());
     }
 
     public static Event removal(Action action, String key, boolean isDirectory, long modifiedIndex) {
         KeyNode node = new KeyNode(
-                key, Optional.empty(), isDirectory, Optional.empty(), Optional.empty(), List.of(), modifiedIndex, 1);
+                Key.of(key),
+                Optional.empty(),
+                isDirectory,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                modifiedIndex,
+                1);
         return new Event(action, node, Optional.empty());
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Write;
@@ -106,7 +107,7 @@ class KeyTreeBenchmark {
         keys.count = count;
         keys.directories = directories;
         int lines = 1 + directories + directories * count;
-        robot.interact(() -> model.open("/"));
+        robot.interact(() -> model.open(Key.ROOT));
         await("the root", () -> model.linesProperty().get().size() == 1 + directories);
         StallMeter meter = StallMeter.start();
         long began = System.nanoTime();
@@ -114,7 +115,7 @@ class KeyTreeBenchmark {
             List<String> some = IntStream.range(number, number + 10)
                     .mapToObj(KeyTreeBenchmark::directory)
                     .toList();
-            robot.interact(() -> some.forEach(model::open));
+            robot.interact(() -> some.stream().map(Key::of).forEach(model::open));
         }
         await("all directories", () -> model.linesProperty().get().size() == lines);
         double seconds = (System.nanoTime() - began) / 1e9;
@@ -122,8 +123,8 @@ class KeyTreeBenchmark {
         print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
         Stalls moving = moving(robot, "/");
         meter = StallMeter.start();
-        robot.interact(() -> model.closeAll("/"));
-        robot.interact(() -> model.openLoaded("/"));
+        robot.interact(() -> model.closeAll(Key.ROOT));
+        robot.interact(() -> model.openLoaded(Key.ROOT));
         Stalls folding = meter.stop();
         print("closing and opening them all", folding);
         meter = StallMeter.start();
@@ -136,12 +137,12 @@ class KeyTreeBenchmark {
 
     private void measure(FxRobot robot, int count) throws Exception {
         keys.count = count;
-        robot.interact(() -> model.open("/"));
+        robot.interact(() -> model.open(Key.ROOT));
         await("the root", () -> model.linesProperty().get().size() == 2);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
         long began = System.nanoTime();
-        robot.interact(() -> model.open("/big"));
+        robot.interact(() -> model.open(Key.of("/big")));
         await("the directory", () -> model.linesProperty().get().size() == 2 + count);
         double seconds = (System.nanoTime() - began) / 1e9;
         Stalls loading = meter.stop();
@@ -164,7 +165,7 @@ class KeyTreeBenchmark {
 
         Stalls choosing = choosing(robot);
         meter = StallMeter.start();
-        robot.interact(() -> table.show("/big"));
+        robot.interact(() -> table.show(Key.of("/big")));
         robot.interact(() -> table.table().requestFocus());
         robot.push(KeyCode.END).push(KeyCode.PAGE_UP).push(KeyCode.HOME);
         Stalls tabling = meter.stop();
@@ -180,7 +181,7 @@ class KeyTreeBenchmark {
     private Stalls moving(FxRobot robot, String from) {
         StallMeter meter = StallMeter.start();
         robot.interact(() -> view.control().requestFocus());
-        robot.interact(() -> model.select(Optional.of(from)));
+        robot.interact(() -> model.select(Optional.of(Key.of(from))));
         robot.push(KeyCode.END).push(KeyCode.HOME).push(KeyCode.END);
         for (int pages = 0; pages < 20; pages++) {
             robot.push(KeyCode.PAGE_UP);
@@ -257,18 +258,19 @@ class KeyTreeBenchmark {
         private volatile boolean hasValues = true;
 
         @Override
-        public ReadResult list(String directory, Listing listing) {
+        public ReadResult list(Key directory, Listing listing) {
             listing.begin();
-            if (directory.equals("/")) {
+            if (directory.equals(Key.ROOT)) {
                 children().forEach(listing::child);
             } else {
                 for (int number = 0; number < count; number++) {
-                    KeyNode key = KeyNodes.key(name(directory, number), "value " + number + " of a key", number + 1);
+                    KeyNode key = KeyNodes.key(
+                            name(directory.toString(), number), "value " + number + " of a key", number + 1);
                     listing.child(hasValues ? key : withoutValue(key));
                     listing.received(number * 120L);
                 }
             }
-            return new ReadResult.Found(KeyNodes.directory(directory, 1), 1);
+            return new ReadResult.Found(KeyNodes.directory(directory.toString(), 1), 1);
         }
 
         private static KeyNode withoutValue(KeyNode key) {
@@ -298,15 +300,15 @@ class KeyTreeBenchmark {
     /** Nothing is done in the table. */
     private static final class NoActions implements DirectoryView.Actions {
         @Override
-        public void open(String path) {}
+        public void open(Key path) {}
 
         @Override
-        public void newKey(String directory) {}
+        public void newKey(Key directory) {}
 
         @Override
-        public void newDirectory(String directory) {}
+        public void newDirectory(Key directory) {}
 
         @Override
-        public void delete(String directory) {}
+        public void delete(Key directory) {}
     }
 }

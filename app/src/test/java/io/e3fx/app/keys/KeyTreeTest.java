@@ -7,6 +7,7 @@ import static io.e3fx.app.keys.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,21 +19,21 @@ import org.junit.jupiter.api.Test;
 class KeyTreeTest {
 
     private final KeyTree loaded = KeyTree.empty()
-            .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 10)
-            .loaded("/d", of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
-            .loaded("/d/e", of(key("/d/e/y", "3", 7)), 10);
+            .loaded(Key.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 10)
+            .loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
+            .loaded(Key.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
 
     @Test
     void aNewKeyAppearsInItsLoadedDirectory() {
         KeyTree.Step step = loaded.apply(set(key("/d/new", "v", 11)));
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
-        assertThat(step.directories()).isEqualTo(Set.of("/d"));
-        assertThat(step.keys()).isEqualTo(Set.of("/d/new"));
+        assertThat(step.directories()).isEqualTo(Set.of(Key.of("/d")));
+        assertThat(step.keys()).isEqualTo(Set.of(Key.of("/d/new")));
     }
 
     @Test
     void aKeyInADirectoryThatWasNeverLoadedChangesNothing() {
-        KeyTree some = KeyTree.empty().loaded("/", of(directory("/d", 4)), 10);
+        KeyTree some = KeyTree.empty().loaded(Key.ROOT, of(directory("/d", 4)), 10);
         KeyTree.Step step = some.apply(set(key("/d/new", "v", 11)));
         assertThat(step.directories()).isEmpty();
         assertThat(names(step.tree(), "/")).containsExactly("d");
@@ -41,14 +42,14 @@ class KeyTreeTest {
     @Test
     void directoriesMadeOnTheWayAppear() {
         KeyTree.Step step = loaded.apply(set(key("/n/m/k", "v", 11)));
-        assertThat(step.tree().entry("/n")).get().returns(true, TreeEntry::isDirectory);
-        assertThat(step.tree().directory("/n")).isEmpty();
+        assertThat(step.tree().entry(Key.of("/n"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(step.tree().directory(Key.of("/n"))).isEmpty();
     }
 
     @Test
     void anEventThatTheListingHasSeenIsPassedOver() {
         KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
-        assertThat(step.tree().entry("/a").orElseThrow().glance()).isEqualTo("1");
+        assertThat(step.tree().entry(Key.of("/a")).orElseThrow().glance()).isEqualTo("1");
         assertThat(step.directories()).isEmpty();
     }
 
@@ -56,23 +57,23 @@ class KeyTreeTest {
     void aListingFromAMemberThatLagsIsBroughtUpToDateByTheEventsSince() {
         KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal(Action.DELETE, "/d/e", true, 12)))
                 .tree();
-        KeyTree read = ahead.loaded("/d", of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
+        KeyTree read = ahead.loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
         assertThat(names(read, "/d")).containsExactly("x");
-        assertThat(read.entry("/d/x").orElseThrow().glance()).isEqualTo("new");
+        assertThat(read.entry(Key.of("/d/x")).orElseThrow().glance()).isEqualTo("new");
     }
 
     @Test
     void removingADirectoryForgetsAllBelowIt() {
         KeyTree.Step step = loaded.apply(removal(Action.DELETE, "/d", true, 11));
         assertThat(names(step.tree(), "/")).containsExactly("a");
-        assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of("/"));
+        assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
     }
 
     @Test
     void expiryOfADirectoryTakesItsChildrenAlong() {
         KeyTree.Step step = loaded.apply(removal(Action.EXPIRE, "/d/e", true, 11));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
-        assertThat(step.tree().directory("/d/e")).isEmpty();
+        assertThat(step.tree().directory(Key.of("/d/e"))).isEmpty();
         assertThat(step.keys()).isEmpty();
     }
 
@@ -85,30 +86,30 @@ class KeyTreeTest {
     @Test
     void aDirectoryMayReplaceAKey() {
         KeyTree.Step step = loaded.apply(set(directory("/a", 11)));
-        assertThat(step.tree().entry("/a")).get().returns(true, TreeEntry::isDirectory);
+        assertThat(step.tree().entry(Key.of("/a"))).get().returns(true, TreeEntry::isDirectory);
     }
 
     @Test
     void aKeyMayReplaceADirectoryThatWasRemovedBefore() {
         KeyTree tree = loaded.apply(List.of(removal(Action.DELETE, "/d", true, 11), set(key("/d", "v", 12))))
                 .tree();
-        assertThat(tree.entry("/d")).get().returns(false, TreeEntry::isDirectory);
-        assertThat(tree.directory("/d/e")).isEmpty();
+        assertThat(tree.entry(Key.of("/d"))).get().returns(false, TreeEntry::isDirectory);
+        assertThat(tree.directory(Key.of("/d/e"))).isEmpty();
     }
 
     @Test
     void hiddenKeysThatAreKnownSurviveAListingThatLeavesThemOut() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
-                .loaded("/", of(key("/a", "1", 3), directory("/d", 4)), 12);
+                .loaded(Key.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 12);
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
-        assertThat(tree.hidden("/")).extracting(TreeEntry::key).containsExactly("/_h");
-        assertThat(names(tree.missing("/_h", 12), "/")).containsExactly("d", "a");
+        assertThat(tree.hidden(Key.ROOT)).extracting(TreeEntry::key).containsExactly(Key.of("/_h"));
+        assertThat(names(tree.missing(Key.of("/_h"), 12), "/")).containsExactly("d", "a");
     }
 
     @Test
     void aKeyReadAloneReplacesWhatIsKnownOfIt() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
-        assertThat(tree.entry("/d/x").orElseThrow().glance()).isEqualTo("new");
+        assertThat(tree.entry(Key.of("/d/x")).orElseThrow().glance()).isEqualTo("new");
         assertThat(tree.apply(set(key("/d/x", "old", 11))).keys()).isEmpty();
     }
 
@@ -117,7 +118,7 @@ class KeyTreeTest {
         KeyTree tree = loaded.apply(removal(Action.DELETE, "/d/x", false, 12)).tree();
         assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
         KeyTree set = loaded.apply(set(key("/d/e/n", "2", 12))).tree();
-        assertThat(set.missing("/d/e", 11)).isSameAs(set);
+        assertThat(set.missing(Key.of("/d/e"), 11)).isSameAs(set);
     }
 
     @Test
@@ -125,28 +126,36 @@ class KeyTreeTest {
         KeyTree tree = loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
                 .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
-        assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly("/d/t");
+        assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly(Key.of("/d/t"));
         assertThat(tree.expired(5001, 0)).isEmpty();
     }
 
     @Test
     void aHiddenDirectoryThatWasOpenedIsKeptUpToDate() {
-        KeyTree tree = loaded.loaded("/_h", of(key("/_h/k", "1", 8)), 10)
+        KeyTree tree = loaded.loaded(Key.of("/_h"), of(key("/_h/k", "1", 8)), 10)
                 .apply(set(key("/_h/k", "2", 11)))
                 .tree();
-        assertThat(tree.entry("/_h/k").orElseThrow().glance()).isEqualTo("2");
+        assertThat(tree.entry(Key.of("/_h/k")).orElseThrow().glance()).isEqualTo("2");
     }
 
     @Test
     void directoriesThatAReloadDoesNotShowAreForgotten() {
-        KeyTree tree = loaded.afterGap().loaded("/", of(key("/a", "1", 3)), 2000);
-        assertThat(tree.loadedDirectories()).isEqualTo(Set.of("/"));
+        KeyTree tree = loaded.afterGap().loaded(Key.ROOT, of(key("/a", "1", 3)), 2000);
+        assertThat(tree.loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
     }
 
     @Test
     void ofSomeKeysThoseThatAreThereAreToldSorted() {
-        assertThat(loaded.present(List.of("/d/x", "/d/no", "/no/x", "/d/e/y", "/a", "/", "/d", "/b")))
-                .containsExactly("/", "/a", "/d", "/d/e/y", "/d/x");
+        assertThat(loaded.present(List.of(
+                        Key.of("/d/x"),
+                        Key.of("/d/no"),
+                        Key.of("/no/x"),
+                        Key.of("/d/e/y"),
+                        Key.of("/a"),
+                        Key.ROOT,
+                        Key.of("/d"),
+                        Key.of("/b"))))
+                .containsExactly(Key.ROOT, Key.of("/a"), Key.of("/d"), Key.of("/d/e/y"), Key.of("/d/x"));
     }
 
     @Test
@@ -160,7 +169,10 @@ class KeyTreeTest {
 
     private static List<String> names(KeyTree tree, String directory) {
         List<String> names = new ArrayList<>();
-        tree.directory(directory).orElseThrow().children().forEach(e -> names.add(e.name()));
+        tree.directory(Key.of(directory))
+                .orElseThrow()
+                .children()
+                .forEach(e -> names.add(e.key().name().text()));
         return names;
     }
 }

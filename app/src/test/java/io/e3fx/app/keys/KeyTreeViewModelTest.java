@@ -8,6 +8,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -28,11 +30,11 @@ class KeyTreeViewModelTest {
     @Test
     void aDirectoryIsReadWhenItIsOpenedAndNotAgain() {
         keys.put("/d/a", "1");
-        model.open("/");
+        model.open(Key.ROOT);
         assertThat(keys.takeReads()).containsExactly("/");
-        model.open("/d");
-        model.close("/d");
-        model.open("/d");
+        model.open(Key.of("/d"));
+        model.close(Key.of("/d"));
+        model.open(Key.of("/d"));
         assertThat(keys.takeReads()).containsExactly("/d");
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
         assertThat(countOf("/d")).hasValue(1);
@@ -43,14 +45,14 @@ class KeyTreeViewModelTest {
         keys.put("/app/d/a", "1");
         keys.put("/other", "2");
         KeyTreeViewModel app = treeOf("/app");
-        app.open("/app");
-        app.reveal("/app/d/a");
-        app.reveal("/other");
+        app.open(Key.of("/app"));
+        app.reveal(Key.of("/app/d/a"));
+        app.reveal(Key.of("/other"));
         assertThat(keys.takeReads()).containsExactly("/app", "/app/d");
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a");
-        assertThat(app.isDirectory("/app")).isTrue();
-        assertThat(app.isDirectory("/")).as("perhaps not to be read").isFalse();
-        assertThat(app.linesProperty().get().indexOf("/other")).isNegative();
+        assertThat(app.isDirectory(Key.of("/app"))).isTrue();
+        assertThat(app.isDirectory(Key.ROOT)).as("perhaps not to be read").isFalse();
+        assertThat(app.linesProperty().get().indexOf(KeyNodes.line("/other"))).isNegative();
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a", "/app/d/b");
         app.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
@@ -60,7 +62,7 @@ class KeyTreeViewModelTest {
     @Test
     void aTreeOfADirectoryThatIsNotThereYetOrNoLongerFollowsItsComing() {
         KeyTreeViewModel app = treeOf("/app");
-        app.open("/app");
+        app.open(Key.of("/app"));
         assertThat(lines(app)).hasSize(2);
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/a");
@@ -72,12 +74,12 @@ class KeyTreeViewModelTest {
 
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
-                top, keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+                Key.of(top), keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     }
 
     @Test
     void eventsAreShownWithoutReading() {
-        model.open("/");
+        model.open(Key.ROOT);
         keys.takeReads();
         model.accept(
                 List.of(new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
@@ -88,13 +90,13 @@ class KeyTreeViewModelTest {
     @Test
     void aGapReadsAllThatIsLoadedAndKeepsWhatIsOpenAndChosen() {
         keys.put("/d/e/a", "1");
-        model.reveal("/d/e/a");
+        model.reveal(Key.of("/d/e/a"));
         keys.takeReads();
         keys.put("/d/e/b", "2");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(keys.takeReads()).containsExactlyInAnyOrder("/", "/d", "/d/e");
-        assertThat(model.isOpen("/d/e")).isTrue();
-        assertThat(model.selectedProperty().get()).contains("/d/e/a");
+        assertThat(model.isOpen(Key.of("/d/e"))).isTrue();
+        assertThat(model.selectedProperty().get()).contains(Key.of("/d/e/a"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/a", "/d/e/b");
     }
 
@@ -103,7 +105,7 @@ class KeyTreeViewModelTest {
         Deque<Runnable> answers = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(answers);
         keys.put("/a", "1");
-        slow.open("/");
+        slow.open(Key.ROOT);
         keys.put("/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         answers.remove().run();
@@ -118,9 +120,9 @@ class KeyTreeViewModelTest {
         Deque<Runnable> answers = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(answers);
         keys.put("/d/a", "1");
-        slow.open("/");
+        slow.open(Key.ROOT);
         answers.remove().run();
-        slow.open("/d");
+        slow.open(Key.of("/d"));
         keys.put("/d/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         while (!answers.isEmpty()) {
@@ -132,32 +134,32 @@ class KeyTreeViewModelTest {
     @Test
     void aRemovedDirectoryIsNoLongerOpen() {
         keys.put("/d/a", "1");
-        model.open("/");
-        model.open("/d");
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
         keys.deleteDirectory("/d");
         model.accept(List.of(
                 new WatchUpdate.Changed(KeyNodes.removal(io.e3fx.launcher.client.Action.DELETE, "/d", true, 50))));
-        assertThat(model.isOpen("/d")).isFalse();
+        assertThat(model.isOpen(Key.of("/d"))).isFalse();
     }
 
     @Test
     void anEmptyFilteredDirectorySaysSo() {
         keys.put("/a", "1");
-        model.open("/");
+        model.open(Key.ROOT);
         model.filterProperty().set("zzz");
         assertThat(model.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing("/", TreeRow.Reason.FILTERED));
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED));
         assertThat(model.selectedProperty().get()).isEqualTo(Optional.empty());
     }
 
     @Test
     void aFilterSaysWhetherThereIsMoreThatWasNotRead() {
         keys.put("/closed/wanted", "1");
-        model.open("/");
+        model.open(Key.ROOT);
         model.filterProperty().set("want");
         assertThat(model.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing("/", TreeRow.Reason.FILTERED_SO_FAR));
-        model.ensureLoaded("/closed");
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED_SO_FAR));
+        model.ensureLoaded(Key.of("/closed"));
         assertThat(lines(model)).contains("/closed/wanted");
     }
 
@@ -165,8 +167,8 @@ class KeyTreeViewModelTest {
     void theFilterOpensWhatLeadsToAMatchAndClosesItAgain() {
         keys.put("/d/e/Wanted", "1");
         keys.put("/d/other", "1");
-        model.reveal("/d/e/Wanted");
-        model.closeAll("/d");
+        model.reveal(Key.of("/d/e/Wanted"));
+        model.closeAll(Key.of("/d"));
         assertThat(lines(model)).containsExactly("/", "/d");
         model.filterProperty().set("want");
         assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/Wanted");
@@ -180,7 +182,7 @@ class KeyTreeViewModelTest {
     void aDirectoryThatFitsShowsAllThatIsInIt() {
         keys.put("/wanted/e/a", "1");
         keys.put("/other", "1");
-        model.reveal("/wanted/e/a");
+        model.reveal(Key.of("/wanted/e/a"));
         model.filterProperty().set("want");
         assertThat(lines(model)).containsExactly("/", "/wanted", "/wanted/e", "/wanted/e/a");
     }
@@ -190,22 +192,22 @@ class KeyTreeViewModelTest {
         Deque<Runnable> answers = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(answers);
         keys.put("/a", "1");
-        slow.open("/");
-        assertThat(slow.cancel("/")).isTrue();
+        slow.open(Key.ROOT);
+        assertThat(slow.cancel(Key.ROOT)).isTrue();
         answers.remove().run();
         assertThat(slow.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing("/", TreeRow.Reason.CANCELLED));
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.CANCELLED));
         slow.retry(slow.linesProperty().get().get(1).row());
         answers.remove().run();
         assertThat(lines(slow)).containsExactly("/", "/a");
-        assertThat(slow.cancel("/")).isFalse();
+        assertThat(slow.cancel(Key.ROOT)).isFalse();
     }
 
     @Test
     void aHiddenKeyThatWasGoneToIsShownAndStaysOverAReload() {
         keys.put("/d/_hidden", "1");
         keys.put("/d/a", "1");
-        model.reveal("/d/_hidden");
+        model.reveal(Key.of("/d/_hidden"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
@@ -217,7 +219,7 @@ class KeyTreeViewModelTest {
     @Test
     void aKeyWhoseTimeRanOutWithoutAnEventIsReadAgain() {
         Instant end = Instant.parse("2026-01-01T00:00:00Z");
-        model.open("/");
+        model.open(Key.ROOT);
         model.accept(List.of(
                 new WatchUpdate.Changed(set(expiring("/gone", "v", 1, end))),
                 new WatchUpdate.Changed(set(expiring("/refreshed", "v", 2, end)))));
@@ -228,18 +230,26 @@ class KeyTreeViewModelTest {
         assertThat(lines(model)).containsExactly("/", "/gone", "/refreshed");
         model.tick(end.plusSeconds(3));
         assertThat(lines(model)).containsExactly("/", "/refreshed");
-        assertThat(model.treeProperty().get().entry("/refreshed").orElseThrow().expiration())
+        assertThat(model.treeProperty()
+                        .get()
+                        .entry(Key.of("/refreshed"))
+                        .orElseThrow()
+                        .expiration())
                 .isEmpty();
     }
 
     @Test
     void aKeyWhoseTimeIsRenewedAgainAndAgainIsReadEachTimeItRunsOut() {
-        keys.write(new Write.Set("/kept", "v", new Ttl.Seconds(5)));
-        model.open("/");
+        keys.write(new Write.Set(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
+        model.open(Key.ROOT);
         for (int end = 10; end <= 20; end += 5) {
-            keys.write(new Write.Refresh("/kept", new Ttl.Seconds(end), Optional.empty()));
+            keys.write(new Write.Refresh(Key.of("/kept"), new Ttl.Seconds(end), Optional.empty()));
             model.tick(Instant.EPOCH.plusSeconds(end - 2));
-            assertThat(model.treeProperty().get().entry("/kept").orElseThrow().expiration())
+            assertThat(model.treeProperty()
+                            .get()
+                            .entry(Key.of("/kept"))
+                            .orElseThrow()
+                            .expiration())
                     .contains(Instant.EPOCH.plusSeconds(end));
         }
     }
@@ -247,7 +257,7 @@ class KeyTreeViewModelTest {
     @Test
     void aChangeOfOursThatNoWatchTellsDoesNotHideThoseBeforeIt() {
         keys.put("/a", "1");
-        model.open("/");
+        model.open(Key.ROOT);
         WatchUpdate before = new WatchUpdate.Changed(keys.put("/b", "2"));
         model.acceptSilent(keys.put("/_mine", "3"));
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a");
@@ -262,36 +272,36 @@ class KeyTreeViewModelTest {
         keys.put("/a", "1");
         keys.put("/b", "1");
         keys.put("/c", "1");
-        model.open("/");
-        model.choose("/a", KeyTreeViewModel.Choice.ONLY);
-        model.choose("/c", KeyTreeViewModel.Choice.EXTEND);
-        assertThat(model.selectedKeys()).containsExactly("/a", "/b", "/c");
-        assertThat(model.selectedProperty().get()).contains("/c");
-        model.choose("/b", KeyTreeViewModel.Choice.TOGGLE);
-        assertThat(model.selectedKeys()).containsExactly("/a", "/c");
+        model.open(Key.ROOT);
+        model.choose(KeyNodes.line("/a"), KeyTreeViewModel.Choice.ONLY);
+        model.choose(KeyNodes.line("/c"), KeyTreeViewModel.Choice.EXTEND);
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/b"), Key.of("/c"));
+        assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
+        model.choose(KeyNodes.line("/b"), KeyTreeViewModel.Choice.TOGGLE);
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
         model.accept(List.of(new WatchUpdate.Changed(keys.remove("/a"))));
-        assertThat(model.selectedKeys()).containsExactly("/c");
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
         model.chooseSiblings();
-        assertThat(model.selectedKeys()).containsExactly("/b", "/c");
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
     }
 
     @Test
     void moreThanTheMostAreNotChosenAndTheRestIsCounted() {
         IntStream.rangeClosed(0, Selection.MOST_KEYS).forEach(i -> keys.put("/d/k%05d".formatted(i), "v"));
-        model.open("/");
-        model.open("/d");
-        model.choose("/d/k00000", KeyTreeViewModel.Choice.ONLY);
-        model.choose(last(Selection.MOST_KEYS - 1), KeyTreeViewModel.Choice.EXTEND);
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
+        model.choose(KeyNodes.line("/d/k00000"), KeyTreeViewModel.Choice.ONLY);
+        model.choose(KeyNodes.line(last(Selection.MOST_KEYS - 1)), KeyTreeViewModel.Choice.EXTEND);
         assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS);
         assertThat(model.selectionProperty().get().leftOut()).isZero();
-        model.choose(last(Selection.MOST_KEYS), KeyTreeViewModel.Choice.EXTEND);
+        model.choose(KeyNodes.line(last(Selection.MOST_KEYS)), KeyTreeViewModel.Choice.EXTEND);
         assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS);
         assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
         model.chooseSiblings();
         assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
-        model.choose(last(Selection.MOST_KEYS), KeyTreeViewModel.Choice.TOGGLE);
+        model.choose(KeyNodes.line(last(Selection.MOST_KEYS)), KeyTreeViewModel.Choice.TOGGLE);
         assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
-        model.choose("/d/k00000", KeyTreeViewModel.Choice.TOGGLE);
+        model.choose(KeyNodes.line("/d/k00000"), KeyTreeViewModel.Choice.TOGGLE);
         assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS - 1);
         assertThat(model.selectionProperty().get().leftOut()).isZero();
     }
@@ -305,14 +315,16 @@ class KeyTreeViewModelTest {
         return IntStream.range(0, lines.size())
                 .mapToObj(place -> {
                     assertThat(lines.indexOf(lines.get(place).id())).isEqualTo(place);
-                    return lines.get(place).id();
+                    return KeyNodes.text(lines.get(place).id());
                 })
                 .toList();
     }
 
     private OptionalInt countOf(String directory) {
         TreeLines lines = model.linesProperty().get();
-        return ((TreeRow.Node) lines.get(lines.indexOf(directory)).row()).count();
+        return ((TreeRow.Node)
+                        lines.get(lines.indexOf(KeyNodes.line(directory))).row())
+                .count();
     }
 
     /** Reads at once, but its answers arrive when they are run. */

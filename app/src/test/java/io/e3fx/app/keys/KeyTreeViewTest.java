@@ -12,6 +12,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,7 +49,7 @@ class KeyTreeViewTest {
     void openDirectoriesAndTheChoiceSurviveAReload(FxRobot robot) {
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "2");
-        robot.interact(() -> model.reveal("/a/b/c"));
+        robot.interact(() -> model.reveal(Key.of("/a/b/c")));
         keys.put("/a/new", "3");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex()))));
         assertThat(lines()).containsExactly("/", "/a", "/a/b", "/a/b/c", "/a/d", "/a/new");
@@ -57,7 +58,7 @@ class KeyTreeViewTest {
 
     @Test
     void eventsAddAndRemoveLines(FxRobot robot) {
-        robot.interact(() -> model.open("/"));
+        robot.interact(() -> model.open(Key.ROOT));
         robot.interact(() -> model.accept(List.of(
                 new WatchUpdate.Changed(set(key("/a", "1", 1))),
                 new WatchUpdate.Changed(set(key("/d/x", "1", 2))),
@@ -70,19 +71,19 @@ class KeyTreeViewTest {
     @Test
     void aChosenKeyThatIsGoneIsNoLongerChosen(FxRobot robot) {
         keys.put("/a", "1");
-        robot.interact(() -> model.reveal("/a"));
+        robot.interact(() -> model.reveal(Key.of("/a")));
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(keys.remove("/a")))));
         assertThat(chosen()).isEmpty();
-        robot.interact(() -> model.select(Optional.of("/")));
+        robot.interact(() -> model.select(Optional.of(Key.ROOT)));
         assertThat(chosen().orElseThrow()).isEqualTo("/");
     }
 
     @Test
     void aHundredThousandKeysInOneDirectoryAreShownAndFollowed(FxRobot robot) {
         IntStream.range(0, MANY).forEach(i -> keys.put("/big/k%06d".formatted(i), "v"));
-        robot.interact(() -> model.open("/"));
+        robot.interact(() -> model.open(Key.ROOT));
         Instant begin = Instant.now();
-        robot.interact(() -> model.open("/big"));
+        robot.interact(() -> model.open(Key.of("/big")));
         List<WatchUpdate> changes = IntStream.range(0, 1000)
                 .<WatchUpdate>mapToObj(i -> new WatchUpdate.Changed(keys.put("/big/n%06d".formatted(i), "v")))
                 .toList();
@@ -94,7 +95,7 @@ class KeyTreeViewTest {
     private List<String> lines() {
         TreeLines lines = view.control().lines();
         return IntStream.range(0, lines.size())
-                .mapToObj(place -> lines.get(place).id())
+                .mapToObj(place -> KeyNodes.text(lines.get(place).id()))
                 .toList();
     }
 
@@ -105,6 +106,7 @@ class KeyTreeViewTest {
                 .filter(cell -> Boolean.TRUE.equals(cell.queryAccessibleAttribute(AccessibleAttribute.SELECTED)))
                 .findFirst()
                 .flatMap(KeyCell::line)
-                .map(TreeLine::id);
+                .map(TreeLine::id)
+                .map(KeyNodes::text);
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Key;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +53,8 @@ class LinesPaneTest {
         lines = view.control();
         stage.setScene(new Scene(view, 300, HEIGHT));
         stage.show();
-        model.open("/");
-        model.select(Optional.of("/"));
+        model.open(Key.ROOT);
+        model.select(Optional.of(Key.ROOT));
         lines.requestFocus();
     }
 
@@ -85,7 +86,7 @@ class LinesPaneTest {
         assertThat(chosen()).containsExactly("/k000", "/k001", "/k002");
         robot.interact(() -> pressWithShortcut(cellOf("/k004")));
         assertThat(chosen()).containsExactly("/k000", "/k001", "/k002", "/k004");
-        robot.clickOn("k003");
+        robot.clickOn("/k003");
         assertThat(chosen()).containsExactly("/k003");
     }
 
@@ -96,9 +97,9 @@ class LinesPaneTest {
         List<String> before = shown();
         keys.put("/a", "1");
         keys.put("/b", "1");
-        robot.interact(() -> model.reload("/"));
+        robot.interact(() -> model.reload(Key.ROOT));
         WaitForAsyncUtils.waitForFxEvents();
-        assertThat(lines.lines().get(1).id()).isEqualTo("/a");
+        assertThat(lines.lines().get(1).key()).isEqualTo(Key.of("/a"));
         assertThat(shown()).isEqualTo(before);
     }
 
@@ -129,7 +130,7 @@ class LinesPaneTest {
                 lines.fireEvent(new ContextMenuEvent(ContextMenuEvent.CONTEXT_MENU_REQUESTED, 5, 5, 5, 5, true, null)));
         assertThat(menu.isShowing()).isTrue();
         robot.interact(menu::hide);
-        robot.clickOn("k002", MouseButton.SECONDARY);
+        robot.clickOn("/k002", MouseButton.SECONDARY);
         assertThat(menu.isShowing()).isTrue();
         assertThat(chosen()).containsExactly("/k002");
         robot.interact(menu::hide);
@@ -138,7 +139,7 @@ class LinesPaneTest {
     @Test
     void whoReadsTheScreenAloudIsToldOfTheTree(FxRobot robot) {
         keys.put("/d/x", "1");
-        robot.interact(() -> model.reload("/"));
+        robot.interact(() -> model.reload(Key.ROOT));
         robot.push(KeyCode.HOME).push(KeyCode.DOWN);
         assertThat(lines.getAccessibleRole()).isEqualTo(AccessibleRole.TREE_VIEW);
         assertThat(lines.queryAccessibleAttribute(AccessibleAttribute.ROW_COUNT))
@@ -149,12 +150,12 @@ class LinesPaneTest {
         assertThat(cell.getAccessibleRole()).isEqualTo(AccessibleRole.TREE_ITEM);
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.EXPANDED)).isEqualTo(false);
         robot.interact(() -> cell.executeAccessibleAction(AccessibleAction.EXPAND));
-        assertThat(model.isOpen("/d")).isTrue();
+        assertThat(model.isOpen(Key.of("/d"))).isTrue();
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.EXPANDED)).isEqualTo(true);
         assertThat(cell.queryAccessibleAttribute(AccessibleAttribute.DISCLOSURE_LEVEL))
                 .isEqualTo(1);
         robot.interact(() -> cell.executeAccessibleAction(AccessibleAction.COLLAPSE));
-        assertThat(model.isOpen("/d")).isFalse();
+        assertThat(model.isOpen(Key.of("/d"))).isFalse();
     }
 
     /** The screen in memory tells the mouse nothing of keys that are held down. */
@@ -207,7 +208,11 @@ class LinesPaneTest {
 
     private KeyCell cellOf(String id) {
         return lines.cells().stream()
-                .filter(cell -> cell.line().map(TreeLine::id).filter(id::equals).isPresent())
+                .filter(cell -> cell.line()
+                        .map(TreeLine::id)
+                        .map(KeyNodes::text)
+                        .filter(id::equals)
+                        .isPresent())
                 .findFirst()
                 .orElseThrow();
     }
@@ -219,14 +224,15 @@ class LinesPaneTest {
                 .sorted((one, other) -> Integer.compare(one.place(), other.place()))
                 .flatMap(cell -> cell.line().stream())
                 .map(TreeLine::id)
+                .map(KeyNodes::text)
                 .toList();
     }
 
     private Optional<String> cursor() {
-        return model.selectionProperty().get().cursor();
+        return model.selectionProperty().get().cursor().map(KeyNodes::text);
     }
 
     private List<String> chosen() {
-        return model.selectedKeys();
+        return model.selectedKeys().stream().map(Key::toString).toList();
     }
 }

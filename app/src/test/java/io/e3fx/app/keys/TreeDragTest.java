@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class TreeDragTest implements TreeDrops {
     @Start
     void start(Stage stage) {
         keys.put("/a", "1");
-        model.open("/");
+        model.open(Key.ROOT);
         view = new KeyTreeView(model, Texts.load(), InstantSource.system());
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
@@ -96,7 +97,7 @@ class TreeDragTest implements TreeDrops {
         Point2D root = FxExtension.onFx(() -> view.localToScreen(0, 0));
         Point2D place = IntStream.range(0, 40)
                 .mapToObj(step -> new Point2D(60, LINE + 4.0 * step))
-                .filter(at -> view.control().lineAt(at.getY()).id().equals("/a"))
+                .filter(at -> view.control().lineAt(at.getY()).id().equals(KeyNodes.line("/a")))
                 .findFirst()
                 .orElseThrow();
         robot.moveTo(root.add(place)).press(MouseButton.PRIMARY);
@@ -109,14 +110,14 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Override
-    public void transfer(List<String> dragged, String directory, Kind kind) {}
+    public void transfer(List<Key> dragged, Key directory, Kind kind) {}
 
     @Override
-    public void files(List<Path> files, String directory) {}
+    public void files(List<Path> files, Key directory) {}
 
     @Override
-    public void prepareFiles(List<String> wanted) {
-        prepared.add(wanted);
+    public void prepareFiles(List<Key> wanted) {
+        prepared.add(wanted.stream().map(Key::toString).toList());
     }
 
     @Override
@@ -125,7 +126,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Override
-    public List<Path> preparedFiles(List<String> wanted) {
+    public List<Path> preparedFiles(List<Key> wanted) {
         return List.of();
     }
 }

@@ -6,6 +6,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +24,7 @@ class UnknownTtlsTest {
 
     @Test
     void onlyKeysOfLoadedDirectoriesAreReadAndAtAFixedRate() {
-        model.open("/");
+        model.open(Key.ROOT);
         keys.takeReads();
         for (int i = 1; i <= 100; i++) {
             put("/closed/" + i, i, Optional.empty());
@@ -37,7 +39,7 @@ class UnknownTtlsTest {
     @Test
     void aKnownTtlIsKeptOnlyWhileTheKeyStaysOnItsLease() {
         Optional<Instant> end = Optional.of(Instant.EPOCH.plusSeconds(60));
-        model.open("/");
+        model.open(Key.ROOT);
         keys.takeReads();
         put("/a", 7, end);
         put("/a", 7, Optional.empty());
@@ -49,12 +51,21 @@ class UnknownTtlsTest {
     }
 
     private void put(String key, long lease, Optional<Instant> end) {
-        KeyNode node =
-                new KeyNode(key, Optional.of("v"), false, end, Optional.empty(), List.of(), ++revision, 1, lease);
+        KeyNode node = new KeyNode(
+                Key.of(key),
+                Optional.of(Bytes.of("v")),
+                false,
+                end,
+                Optional.empty(),
+                List.of(),
+                ++revision,
+                1,
+                lease,
+                1);
         model.accept(List.of(new WatchUpdate.Changed(KeyNodes.set(node))));
     }
 
     private TreeEntry entry(String key) {
-        return model.treeProperty().get().entry(key).orElseThrow();
+        return model.treeProperty().get().entry(Key.of(key)).orElseThrow();
     }
 }

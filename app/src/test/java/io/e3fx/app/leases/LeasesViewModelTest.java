@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -86,7 +87,7 @@ class LeasesViewModelTest {
         List<Optional<Lease>> answers = new ArrayList<>();
         model.revoke(shown, result -> answers.add(value(result)));
         work();
-        assertThat(answers.getFirst().orElseThrow().keys()).containsExactly("/a", "/b");
+        assertThat(answers.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(listed()).containsExactly(7L);
         model.revoke(answers.removeFirst().orElseThrow(), result -> answers.add(value(result)));
         work();

@@ -8,6 +8,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,8 +85,8 @@ class LeasesViewTest implements LeasesView.Actions {
     }
 
     @Override
-    public void reveal(String key) {
-        asked.add(key);
+    public void reveal(Key key) {
+        asked.add(key.toString());
     }
 
     @Override

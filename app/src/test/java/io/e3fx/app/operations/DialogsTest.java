@@ -17,6 +17,7 @@ import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -61,7 +62,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.KEY,
-                        new NewNodeDialog.Place("/", ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        new NewNodeDialog.Place(Key.ROOT, ClusterAccess.of(Endpoint.parseList("h:1"))),
                         keys,
                         context,
                         _ -> {})
@@ -79,10 +80,10 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.IN_ORDER,
-                        new NewNodeDialog.Place("/queue", ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        new NewNodeDialog.Place(Key.of("/queue"), ClusterAccess.of(Endpoint.parseList("h:1"))),
                         keys,
                         context,
-                        made::add)
+                        key -> made.add(key.toString()))
                 .show());
         robot.clickOn("#new-value").write("job").push(KeyCode.SHORTCUT, KeyCode.ENTER);
         assertThat(made).singleElement().asString().matches("/queue/\\d+");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class FileSurveyTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         TransferPlan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(plan.items()).extracting(TransferPlan.Item::target).containsExactly("/t/ten");
+        assertThat(plan.items()).extracting(TransferPlan.Item::target).containsExactly(Key.of("/t/ten"));
         assertThat(plan.leftOut()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -60,6 +61,7 @@ class FileSurveyTest {
     private TransferSurvey.Result survey(String... names) {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
         FileSurvey survey = new FileSurvey(files, keys, LIMITS, () -> Instant.EPOCH);
-        return survey.survey(Transfer.into(Transfer.Kind.COPY, survey.names(), "/t", '/'), () -> false, _ -> {});
+        return survey.survey(
+                Transfer.into(Transfer.Kind.COPY, survey.names(), Key.of("/t"), '/'), () -> false, _ -> {});
     }
 }

@@ -20,8 +20,10 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
@@ -66,7 +68,7 @@ abstract class OperationsIT {
         keys = session.keys();
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
-        while (!(keys.write(new Write.Set("/started", "", Ttl.NONE)) instanceof WriteResult.Done)) {
+        while (!(keys.write(new Write.Set(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteResult.Done)) {
             assertThat(clock.instant()).as("the cluster takes writes").isBefore(deadline);
             Thread.onSpinWait();
         }
@@ -85,8 +87,8 @@ abstract class OperationsIT {
 
     @BeforeEach
     void clear() {
-        keys.write(new Write.DeleteTree("/a"));
-        keys.write(new Write.DeleteTree("/b"));
+        keys.write(new Write.DeleteTree(Key.of("/a")));
+        keys.write(new Write.DeleteTree(Key.of("/b")));
     }
 
     @Test
@@ -95,12 +97,12 @@ abstract class OperationsIT {
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
         TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, _ -> false);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain("/a/d"));
-        assertThat(other.get("/b/d/k").value().value()).contains("1");
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a/d")));
+        assertThat(other.get("/b/d/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));
-        assertThat(other.get("/a/d/_hidden").value().value()).contains("2");
-        assertThat(keys.read("/a/d/k")).isInstanceOf(ReadResult.Missing.class);
+        assertThat(other.get("/a/d/_hidden").value().value()).contains(Bytes.of("2"));
+        assertThat(keys.read(Key.of("/a/d/k"))).isInstanceOf(ReadResult.Missing.class);
     }
 
     @Test
@@ -112,10 +114,12 @@ abstract class OperationsIT {
         other.set("/a/k", "theirs");
         other.set("/b/l", "newer");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
-        assertThat(report.failures()).extracting(TaskFailure::key).containsExactlyInAnyOrder("/a/k", "/b/l");
-        assertThat(other.get("/a/k").value().value()).contains("theirs");
-        assertThat(other.get("/b/l").value().value()).contains("newer");
-        assertThat(other.get("/a/l").value().value()).contains("1");
+        assertThat(report.failures())
+                .extracting(TaskFailure::key)
+                .containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
+        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("theirs"));
+        assertThat(other.get("/b/l").value().value()).contains(Bytes.of("newer"));
+        assertThat(other.get("/a/l").value().value()).contains(Bytes.of("1"));
     }
 
     @Test
@@ -132,18 +136,20 @@ abstract class OperationsIT {
     @Test
     void theTimeToLiveIsRefreshedWithoutAnEventAndTakenAway() throws Exception {
         other.set("/a/k", "v", new Ttl.Seconds(100));
-        try (var watch = other.stream(Watch.subtree("/a"))) {
+        try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
             KeyNode read = other.get("/a/k").value();
             WriteResult refreshed = keys.write(new Write.Refresh(
-                    "/a/k", new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modifiedIndex()))));
+                    Key.of("/a/k"), new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modifiedIndex()))));
             assertThat(refreshed).isInstanceOf(WriteResult.Done.class);
             KeyNode after = other.get("/a/k").value();
-            assertThat(after.value()).contains("v");
+            assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.Refresh(
-                            "/a/k", new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modifiedIndex())))))
+                            Key.of("/a/k"),
+                            new Ttl.Seconds(5),
+                            Optional.of(Condition.prevIndex(read.modifiedIndex())))))
                     .isEqualTo(new WriteResult.Conflict());
-            keys.save("/a/k", "v", Ttl.NONE, after.modifiedIndex());
+            keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modifiedIndex());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
                     .isEmpty();
@@ -153,13 +159,13 @@ abstract class OperationsIT {
 
     @Test
     void theTimeOfADirectoryIsSetRefreshedAndTakenAway() throws Exception {
-        keys.write(new Write.CreateDirectory("/a", Ttl.NONE));
-        keys.write(new Write.UpdateDirectory("/a", new Ttl.Seconds(100)));
+        keys.write(new Write.CreateDirectory(Key.of("/a"), Ttl.NONE));
+        keys.write(new Write.UpdateDirectory(Key.of("/a"), new Ttl.Seconds(100)));
         assertThat(other.get("/a").value().ttl()).isPresent();
-        assertThat(keys.write(new Write.Refresh("/a", new Ttl.Seconds(500), Optional.empty())))
+        assertThat(keys.write(new Write.Refresh(Key.of("/a"), new Ttl.Seconds(500), Optional.empty())))
                 .isInstanceOf(WriteResult.Done.class);
         assertThat(other.get("/a").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-        keys.write(new Write.UpdateDirectory("/a", Ttl.NONE));
+        keys.write(new Write.UpdateDirectory(Key.of("/a"), Ttl.NONE));
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
 
@@ -177,7 +183,7 @@ abstract class OperationsIT {
                             TaskFailure.Failed.class,
                             failed -> assertThat(failed.problem()).isInstanceOf(Problem.Unreachable.class));
         }
-        assertThat(other.get("/a/k").value().value()).contains("1");
+        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("1"));
     }
 
     @Test
@@ -199,12 +205,12 @@ abstract class OperationsIT {
         assertThat(undone.reports.getFirst().failures())
                 .anySatisfy(failure -> assertThat(failure)
                         .isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
-                            assertThat(changed.key()).isEqualTo("/b/k");
-                            assertThat(changed.now().flatMap(KeyNode::value)).contains("theirs");
+                            assertThat(changed.key()).isEqualTo(Key.of("/b/k"));
+                            assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
                         }));
-        assertThat(other.get("/b").value().nodes()).extracting(KeyNode::key).containsExactly("/b/k");
-        assertThat(other.get("/b/k").value().value()).contains("theirs");
-        assertThat(other.get("/a/k").value().value()).contains("1");
+        assertThat(other.get("/b").value().nodes()).extracting(KeyNode::key).containsExactly(Key.of("/b/k"));
+        assertThat(other.get("/b/k").value().value()).contains(Bytes.of("theirs"));
+        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/a/l").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(280));
     }
 
@@ -212,7 +218,7 @@ abstract class OperationsIT {
         private final List<TaskReport> reports = new ArrayList<>();
 
         @Override
-        public void askAboutLostBytes(List<String> damaged, Runnable goOn) {
+        public void askAboutLostBytes(List<Key> damaged, Runnable goOn) {
             throw new AssertionError("no value is damaged");
         }
 
@@ -237,8 +243,8 @@ abstract class OperationsIT {
     }
 
     private TransferPlan plan(Kind kind) {
-        TransferSurvey.Result result =
-                new TransferSurvey(keys, LIMITS, clock).survey(Transfer.to(kind, "/a", "/b"), () -> false, _ -> {});
+        TransferSurvey.Result result = new TransferSurvey(keys, LIMITS, clock)
+                .survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

@@ -3,9 +3,12 @@ package io.e3fx.app.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,8 +47,8 @@ class OutgoingFilesTest {
 
     @Test
     void anyBytesAreWrittenAsTheyAreAndNoNameHasAMark() throws Exception {
-        cluster.put("/\u2060plain", "\uDCFF\0a");
-        assertThat(write("/\u2060plain")).containsExactly(folder.resolve("plain"));
+        cluster.put("plain", Bytes.parse("\"\\xff\\x00a\""));
+        assertThat(write("plain")).containsExactly(folder.resolve("plain"));
         assertThat(folder.resolve("plain")).hasBinaryContent(new byte[] {-1, 0, 'a'});
     }
 
@@ -62,6 +65,6 @@ class OutgoingFilesTest {
     }
 
     private List<Path> write(String... paths) throws Exception {
-        return OutgoingFiles.write(cluster, List.of(paths), folder, () -> false);
+        return OutgoingFiles.write(cluster, Stream.of(paths).map(Key::of).toList(), folder, () -> false);
     }
 }

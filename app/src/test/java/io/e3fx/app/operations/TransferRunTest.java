@@ -11,6 +11,8 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -57,7 +59,7 @@ class TransferRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain("/a"));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a")));
         assertThat(keys.paths()).containsExactly("/a", "/a/_hidden", "/b", "/b/k");
     }
 
@@ -74,7 +76,7 @@ class TransferRunTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         TaskFailure.Changed.class,
-                        changed -> assertThat(changed.key()).isEqualTo("/a/k"));
+                        changed -> assertThat(changed.key()).isEqualTo(Key.of("/a/k")));
         assertThat(keys.value("/a/k")).contains("theirs");
         assertThat(keys.value("/b/k")).contains("1");
     }
@@ -85,12 +87,13 @@ class TransferRunTest {
         keys.put("/a/d/x", "2");
         keys.put("/b/k", "old");
         keys.put("/b/d", "a key where a directory shall be");
-        TransferPlan plan = plan(Transfer.to(Kind.COPY, "/a", "/b"));
+        TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
         assertThat(plan.items())
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .contains(new TaskFailure.InTheWay("/b/d/x", keys.node("/b/d").orElseThrow()));
+                .contains(new TaskFailure.InTheWay(
+                        Key.of("/b/d/x"), keys.node("/b/d").orElseThrow()));
         assertThat(plan.keyCount()).isEqualTo(2);
         assertThat(plan.valueBytes()).isEqualTo(2);
     }
@@ -99,10 +102,10 @@ class TransferRunTest {
     void aKeyFarAboveIsInTheWayToo() {
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
-        TransferPlan plan = plan(Transfer.to(Kind.COPY, "/x", "/a/b/c"));
+        TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
         assertThat(plan.items())
                 .allSatisfy(
-                        item -> assertThat(item.existing().map(KeyNode::key)).contains("/a"));
+                        item -> assertThat(item.existing().map(KeyNode::key)).contains(Key.of("/a")));
         assertThat(plan.count(TransferPlan.Place.BLOCKED)).isEqualTo(2);
     }
 
@@ -111,12 +114,12 @@ class TransferRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
-        TransferPlan plan = plan(Transfer.to(Kind.COPY, "/a", "/b"));
+        TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
         TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).doesNotContain("/b/l");
         TaskReport skipped = run(plan, OnExisting.SKIP, _ -> false);
-        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists("/b/k"));
+        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(Key.of("/b/k")));
         assertThat(keys.value("/b/k")).contains("old");
         assertThat(keys.value("/b/l")).contains("2");
         run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -128,7 +131,7 @@ class TransferRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
-        TransferPlan plan = plan(Transfer.to(Kind.MOVE, "/a", "/b"));
+        TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         keys.put("/b/k", "newer");
         keys.put("/b/l", "new");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -142,7 +145,8 @@ class TransferRunTest {
     void cancellingBeforeAllIsCopiedRemovesNothing() {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
-        TaskReport report = run(plan(Transfer.to(Kind.MOVE, "/a", "/b")), OnExisting.STOP, done -> done >= 2);
+        TaskReport report =
+                run(plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b"))), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
@@ -151,7 +155,7 @@ class TransferRunTest {
     @Test
     void itEndsWhenNobodyAnswersAndRemovesNothing() {
         keys.put("/a/k", "1");
-        TransferPlan plan = plan(Transfer.to(Kind.MOVE, "/a", "/b"));
+        TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         keys.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
         TaskReport report = run(plan, OnExisting.STOP, _ -> false);
         assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
@@ -160,20 +164,22 @@ class TransferRunTest {
 
     @Test
     void timesToLiveGoAlongWithWhatIsLeftOfThem() {
-        keys.write(new Write.Create("/a", "1", new Ttl.Seconds(60)));
-        TransferPlan plan = plan(Transfer.to(Kind.MOVE, "/a", "/b"));
+        keys.write(new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         now = NOON.plusSeconds(10);
         keys.takeWrites();
         run(plan, OnExisting.STOP, _ -> false);
-        assertThat(keys.takeWrites().getFirst()).isEqualTo(new Write.Create("/b", "1", new Ttl.Seconds(50)));
+        assertThat(keys.takeWrites().getFirst())
+                .isEqualTo(new Write.Create(Key.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
     }
 
     @Test
     void whatHasRunOutSinceItWasReadIsNotBroughtToLifeAgain() {
-        keys.write(new Write.Create("/a", "1", new Ttl.Seconds(60)));
-        TransferPlan plan = plan(Transfer.to(Kind.MOVE, "/a", "/b"));
+        keys.write(new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         now = NOON.plusSeconds(60);
-        assertThat(run(plan, OnExisting.STOP, _ -> false).failures()).containsExactly(new TaskFailure.RanOut("/a"));
+        assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
+                .containsExactly(new TaskFailure.RanOut(Key.of("/a")));
         assertThat(keys.paths()).containsExactly("/a");
     }
 
@@ -182,22 +188,25 @@ class TransferRunTest {
         for (int i = 0; i < 9; i++) {
             keys.put("/a/" + i, "");
         }
-        assertThat(plan(Transfer.to(Kind.COPY, "/a", "/b")).items()).hasSize(10);
+        assertThat(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))).items())
+                .hasSize(10);
         keys.put("/c", "");
-        Transfer both = Transfer.into(Kind.COPY, List.of("/a", "/c"), "/t", '/');
+        Transfer both = Transfer.into(Kind.COPY, List.of(Key.of("/a"), Key.of("/c")), Key.of("/t"), '/');
         assertThat(survey(both)).isInstanceOf(TransferSurvey.Result.TooLarge.class);
         keys.put("/a/9", "");
-        assertThat(survey(Transfer.to(Kind.COPY, "/a", "/b"))).isEqualTo(new TransferSurvey.Result.TooLarge(11));
+        assertThat(survey(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))))
+                .isEqualTo(new TransferSurvey.Result.TooLarge(11));
         keys.put("/d", "x".repeat(101));
-        assertThat(survey(Transfer.to(Kind.COPY, "/d", "/e"))).isInstanceOf(TransferSurvey.Result.TooLarge.class);
+        assertThat(survey(Transfer.to(Kind.COPY, Key.of("/d"), Key.of("/e"))))
+                .isInstanceOf(TransferSurvey.Result.TooLarge.class);
     }
 
     @Test
     void valuesWithLostBytesAreNamed() {
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
-        TransferPlan plan = plan(Transfer.to(Kind.COPY, "/a", "/b"));
-        assertThat(plan.damaged()).containsExactly("/a/k");
+        TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.damaged()).containsExactly(Key.of("/a/k"));
         assertThat(plan.isPlain()).isFalse();
         assertThat(plan.count(Place.FREE)).isEqualTo(3);
     }
@@ -218,7 +227,7 @@ class TransferRunTest {
 
     private TaskReport move(String source, String target, OnExisting onExisting) {
         keys.takeWrites();
-        return run(plan(Transfer.to(Kind.MOVE, source, target)), onExisting, _ -> false);
+        return run(plan(Transfer.to(Kind.MOVE, Key.of(source), Key.of(target))), onExisting, _ -> false);
     }
 
     private TaskReport run(TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.operations.Transfer.Fault;
 import io.e3fx.app.operations.Transfer.Kind;
 import io.e3fx.app.operations.Transfer.Route;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,20 +13,22 @@ class TransferTest {
 
     @Test
     void severalKeysKeepTheirNamesAndWhatLiesInAnotherGoesWithIt() {
-        assertThat(Transfer.into(Kind.MOVE, List.of("/a/b", "/a/b/c", "/d"), "/t", '/')
+        assertThat(Transfer.into(Kind.MOVE, List.of(Key.of("/a/b"), Key.of("/a/b/c"), Key.of("/d")), Key.of("/t"), '/')
                         .routes())
-                .containsExactly(new Route("/a/b", "/t/b"), new Route("/d", "/t/d"));
-        assertThat(Transfer.into(Kind.COPY, List.of("/a/b"), "/", '/').routes())
-                .containsExactly(new Route("/a/b", "/b"));
+                .containsExactly(new Route(Key.of("/a/b"), Key.of("/t/b")), new Route(Key.of("/d"), Key.of("/t/d")));
+        assertThat(Transfer.into(Kind.COPY, List.of(Key.of("/a/b")), Key.ROOT, '/')
+                        .routes())
+                .containsExactly(new Route(Key.of("/a/b"), Key.of("/b")));
     }
 
     @Test
     void whatCanNotBeIsSaidBeforeAnythingIsRead() {
-        assertThat(Transfer.to(Kind.MOVE, "/a", "/a/b").fault()).contains(Fault.INTO_ITSELF);
-        assertThat(Transfer.to(Kind.COPY, "/a", "/a").fault()).contains(Fault.SAME_PLACE);
-        assertThat(Transfer.to(Kind.MOVE, "/", "/a").fault()).contains(Fault.ROOT);
-        assertThat(Transfer.into(Kind.COPY, List.of("/a/k", "/b/k"), "/t", '/').fault())
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault()).contains(Fault.INTO_ITSELF);
+        assertThat(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/a")).fault()).contains(Fault.SAME_PLACE);
+        assertThat(Transfer.to(Kind.MOVE, Key.ROOT, Key.of("/a")).fault()).contains(Fault.ROOT);
+        assertThat(Transfer.into(Kind.COPY, List.of(Key.of("/a/k"), Key.of("/b/k")), Key.of("/t"), '/')
+                        .fault())
                 .contains(Fault.SAME_NAME);
-        assertThat(Transfer.to(Kind.MOVE, "/a", "/ab").fault()).isEmpty();
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/ab")).fault()).isEmpty();
     }
 }

@@ -11,6 +11,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -45,7 +46,7 @@ class TtlDialogTest {
         stage.show();
         new TtlDialog(
                         stage,
-                        List.of("/a", "/b"),
+                        List.of(Key.of("/a"), Key.of("/b")),
                         true,
                         ApiVersion.V2,
                         context,

@@ -8,7 +8,9 @@ import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.operations.TtlRun.Change;
 import io.e3fx.app.operations.TtlRun.Notice;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TtlRunTest {
@@ -33,8 +36,8 @@ class TtlRunTest {
         assertThat(report.isAllDone()).isTrue();
         assertThat(keys.takeWrites())
                 .containsExactlyInAnyOrder(
-                        new Write.Swap("/a", "1", Ttl.of(HOUR), Condition.prevIndex(1)),
-                        new Write.UpdateDirectory("/d", Ttl.of(HOUR)));
+                        new Write.Swap(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Condition.prevIndex(1)),
+                        new Write.UpdateDirectory(Key.of("/d"), Ttl.of(HOUR)));
     }
 
     @Test
@@ -42,19 +45,19 @@ class TtlRunTest {
         keys.put("/a", "1");
         run(new Change.To(HOUR), Notice.QUIET, "/a");
         assertThat(keys.takeWrites())
-                .containsExactly(
-                        new Write.Refresh("/a", (Ttl.Seconds) Ttl.of(HOUR), Optional.of(Condition.prevIndex(1))));
+                .containsExactly(new Write.Refresh(
+                        Key.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Optional.of(Condition.prevIndex(1))));
     }
 
     @Test
     void onlyExpiringKeysAreExtended() {
-        keys.write(new Write.Set("/a", "1", Ttl.of(HOUR)));
+        keys.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         keys.put("/b", "2");
         keys.takeWrites();
         Instant end = keys.node("/a").flatMap(KeyNode::expiration).orElseThrow();
         TaskReport report = new TtlRun(
                         keys,
-                        List.of("/a", "/b"),
+                        List.of(Key.of("/a"), Key.of("/b")),
                         new Change.Longer(HOUR),
                         Notice.TELL,
                         OperationLimits.defaults(),
@@ -63,12 +66,12 @@ class TtlRunTest {
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Swap) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
-        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent("/b"));
+        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(Key.of("/b")));
     }
 
     @Test
     void aTimeIsTakenAway() {
-        keys.write(new Write.Set("/a", "1", Ttl.of(HOUR)));
+        keys.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         run(new Change.Forever(), Notice.QUIET, "/a");
         assertThat(keys.node("/a").flatMap(KeyNode::expiration)).isEmpty();
         assertThat(keys.value("/a")).contains("1");
@@ -78,9 +81,9 @@ class TtlRunTest {
     void bytesThatAreNotShownAreNotDestroyed() {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.TELL, "/a").failures())
-                .containsExactly(new TaskFailure.LostBytes("/a"));
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.Forever(), Notice.QUIET, "/a").failures())
-                .containsExactly(new TaskFailure.LostBytes("/a"));
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
     }
 
@@ -89,7 +92,7 @@ class TtlRunTest {
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/gone", "/a");
         assertThat(report.failures())
-                .containsExactly(new TaskFailure.Changed("/gone", Optional.empty(), Optional.empty()));
+                .containsExactly(new TaskFailure.Changed(Key.of("/gone"), Optional.empty(), Optional.empty()));
         assertThat(report.doneCount()).isEqualTo(1);
     }
 
@@ -103,7 +106,13 @@ class TtlRunTest {
     }
 
     private TaskReport run(Change change, Notice notice, String... paths) {
-        return new TtlRun(keys, List.of(paths), change, notice, OperationLimits.defaults(), InstantSource.system())
+        return new TtlRun(
+                        keys,
+                        Stream.of(paths).map(Key::of).toList(),
+                        change,
+                        notice,
+                        OperationLimits.defaults(),
+                        InstantSource.system())
                 .run(new Quiet());
     }
 

@@ -10,6 +10,7 @@ import io.e3fx.app.operations.WriteForm.Reading;
 import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -53,12 +54,14 @@ class WriteFormTest {
 
     private static String curl(
             Method method, String ttl, String prevIndex, String prevValue, PrevExist prevExist, Flag... flags) {
-        Reading reading = new WriteForm(method, "/k", "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags)).read();
+        Reading reading =
+                new WriteForm(method, Key.of("/k"), "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags)).read();
         return TEXT.curl(KeyRequests.of(((Reading.Ready) reading).write()));
     }
 
     private static Fault fault(String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
-        Reading reading = new WriteForm(Method.PUT, key, "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
+        Reading reading =
+                new WriteForm(Method.PUT, Key.of(key), "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
         return ((Reading.Wrong) reading).fault();
     }
 }

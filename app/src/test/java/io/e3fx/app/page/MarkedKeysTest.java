@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,27 +14,31 @@ class MarkedKeysTest {
 
     @Test
     void aMarkIsKeptUntilItIsTakenAway() {
-        marked.open(List.of("/old"), remembered::add);
+        marked.open(
+                List.of(Key.of("/old")),
+                keys -> remembered.add(keys.stream().map(Key::toString).toList()));
         assertThat(remembered).isEmpty();
-        marked.toggle("/new");
-        marked.toggle("/old");
-        assertThat(marked.pathsProperty().get()).containsExactly("/new");
+        marked.toggle(Key.of("/new"));
+        marked.toggle(Key.of("/old"));
+        assertThat(marked.pathsProperty().get()).containsExactly(Key.of("/new"));
         assertThat(remembered).containsExactly(List.of("/old", "/new"), List.of("/new"));
     }
 
     @Test
     void whatIsMarkedBeforeTheClusterIsKnownIsKeptToo() {
-        marked.toggle("/early");
-        marked.open(List.of("/old"), remembered::add);
+        marked.toggle(Key.of("/early"));
+        marked.open(
+                List.of(Key.of("/old")),
+                keys -> remembered.add(keys.stream().map(Key::toString).toList()));
         assertThat(remembered).containsExactly(List.of("/old", "/early"));
     }
 
     @Test
     void thereIsAnEnd() {
         for (int number = 0; number < MarkedKeys.MOST; number++) {
-            assertThat(marked.toggle("/" + number)).isTrue();
+            assertThat(marked.toggle(Key.of("/" + number))).isTrue();
         }
-        assertThat(marked.toggle("/more")).isFalse();
-        assertThat(marked.toggle("/0")).isTrue();
+        assertThat(marked.toggle(Key.of("/more"))).isFalse();
+        assertThat(marked.toggle(Key.of("/0"))).isTrue();
     }
 }

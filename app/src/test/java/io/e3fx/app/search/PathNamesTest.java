@@ -30,7 +30,7 @@ class PathNamesTest {
 
     @Test
     void keysOfTheV3ApiAreCalledAsTheyAre() {
-        keys.put("/\u2060plain", "");
+        keys.put("plain", "");
         keys.put("/plan", "");
         PathNames v3 = new PathNames(KeyTree.empty(), keys, access.with(ApiVersion.V3));
         assertThat(v3.beginning("pla")).containsExactly("/plan", "plain");

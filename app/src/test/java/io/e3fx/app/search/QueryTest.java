@@ -10,6 +10,8 @@ import io.e3fx.app.search.SearchInput.Lifetime;
 import io.e3fx.app.search.SearchInput.Size;
 import io.e3fx.app.text.TimedPattern.Case;
 import io.e3fx.app.text.TimedPattern.Kind;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,20 +30,28 @@ class QueryTest {
     }
 
     private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modifiedIndex) {
-        return new KeyNode(key, value, value.isEmpty(), ttl.map(Instant.EPOCH::plus), ttl, List.of(), modifiedIndex, 1);
+        return new KeyNode(
+                Key.of(key),
+                value.map(Bytes::of),
+                value.isEmpty(),
+                ttl.map(Instant.EPOCH::plus),
+                ttl,
+                List.of(),
+                modifiedIndex,
+                1);
     }
 
     private static Query words(String words, Place place) {
-        return new SearchInput("/", words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
+        return new SearchInput(Key.ROOT, words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
     }
 
     private static Query expression(String words, Place place) {
-        return new SearchInput("/", words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
+        return new SearchInput(Key.ROOT, words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
     }
 
     private static Query choices(Lifetime lifetime, Size size, Change change) {
         Choices choices = new Choices(lifetime, size, change);
-        return new SearchInput("/", "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
+        return new SearchInput(Key.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
     }
 
     private static Optional<String> excerpt(Query query, KeyNode node) {

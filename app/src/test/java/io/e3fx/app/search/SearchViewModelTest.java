@@ -16,8 +16,10 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.text.TimedPattern.Case;
 import io.e3fx.app.text.TimedPattern.Kind;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Write;
@@ -40,11 +42,11 @@ class SearchViewModelTest {
     private final SearchViewModel model = model(keys);
 
     private SearchViewModel model(KeyAccess access) {
-        return new SearchViewModel(new KeyScan(access, Optional.empty()), "/", '/', background);
+        return new SearchViewModel(new KeyScan(access, Optional.empty()), Key.ROOT, '/', background);
     }
 
     private static SearchInput form(String directory, String words) {
-        return new SearchInput(directory, words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
+        return new SearchInput(Key.of(directory), words, Case.IGNORED, Kind.WORDS, Place.NAMES_AND_VALUES, Choices.ANY);
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {
@@ -60,7 +62,7 @@ class SearchViewModelTest {
     }
 
     private List<String> found() {
-        return model.hits().stream().map(Hit::key).toList();
+        return model.hits().stream().map(hit -> hit.key().toString()).toList();
     }
 
     @AfterEach
@@ -102,7 +104,7 @@ class SearchViewModelTest {
         keys.put("/new", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
-        model.search(new SearchInput("/", "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
+        model.search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         await(() -> hasEnded() && !model.hits().isEmpty());
         assertThat(found()).containsExactly("/new");
     }
@@ -113,18 +115,20 @@ class SearchViewModelTest {
         keys.put("/open/needle", "");
         SearchViewModel user = model(new Through(keys) {
             @Override
-            public ReadResult list(String directory, Listing listing) {
-                return directory.equals("/secret") ? refused(directory) : super.list(directory, listing);
+            public ReadResult list(Key directory, Listing listing) {
+                return directory.equals(Key.of("/secret"))
+                        ? refused(directory.toString())
+                        : super.list(directory, listing);
             }
         });
         user.search(form("/", "needle"));
         await(() -> !user.hits().isEmpty() && user.stateProperty().get() instanceof State.Ended);
         assertThat(user.stateProperty().get()).isEqualTo(new State.Ended(new End.Done(1)));
-        assertThat(user.hits()).extracting(Hit::key).containsExactly("/open/needle");
+        assertThat(user.hits()).extracting(Hit::key).containsExactly(Key.of("/open/needle"));
     }
 
     private static ReadResult refused(String directory) {
-        return FakeKeys.refused(ErrorCode.UNAUTHORIZED, directory) instanceof WriteResult.NotDone(var problem)
+        return FakeKeys.refused(ErrorCode.UNAUTHORIZED, Key.of(directory)) instanceof WriteResult.NotDone(var problem)
                 ? new ReadResult.Failed(problem)
                 : new ReadResult.Missing(0);
     }
@@ -134,7 +138,7 @@ class SearchViewModelTest {
         CountDownLatch interrupted = new CountDownLatch(1);
         SearchViewModel endless = model(new Through(keys) {
             @Override
-            public ReadResult list(String directory, Listing listing) {
+            public ReadResult list(Key directory, Listing listing) {
                 listing.begin();
                 long number = 0;
                 while (!Thread.currentThread().isInterrupted()) {
@@ -155,12 +159,13 @@ class SearchViewModelTest {
 
     @Test
     void aHalfTypedExpressionSaysSo() {
-        model.search(new SearchInput("/", "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
+        model.search(new SearchInput(Key.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
         assertThat(model.stateProperty().get()).isInstanceOf(State.Wrong.class);
     }
 
     private static KeyNode key(String key) {
-        return new KeyNode(key, Optional.of(""), false, Optional.empty(), Optional.empty(), List.of(), 1, 1);
+        return new KeyNode(
+                Key.of(key), Optional.of(Bytes.of("")), false, Optional.empty(), Optional.empty(), List.of(), 1, 1);
     }
 
     private static class Through implements KeyAccess {
@@ -171,7 +176,7 @@ class SearchViewModelTest {
         }
 
         @Override
-        public ReadResult list(String directory, Listing listing) {
+        public ReadResult list(Key directory, Listing listing) {
             return keys.list(directory, listing);
         }
 

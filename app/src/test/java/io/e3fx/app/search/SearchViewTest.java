@@ -10,6 +10,8 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
@@ -47,7 +49,7 @@ class SearchViewTest implements SearchView.Actions {
         keys.put("/web/port", "3");
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
-                new KeyScan(keys, Optional.empty()), "/", '/', new Background(threads, FxMailbox.onPulse()));
+                new KeyScan(keys, Optional.empty()), Key.ROOT, '/', new Background(threads, FxMailbox.onPulse()));
         view = new SearchView(model, texts, new ProblemTexts(texts::get), this, InstantSource.system());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
@@ -61,7 +63,7 @@ class SearchViewTest implements SearchView.Actions {
 
     @Test
     void whatIsFoundIsOpenedByAClickAndChosenToDoSomethingWithIt(FxRobot robot) throws Exception {
-        robot.interact(() -> view.ask("/"));
+        robot.interact(() -> view.ask(Key.ROOT));
         robot.write("port").push(KeyCode.ENTER);
         await(() -> table(robot).getItems().size() == 3);
         assertThat(robot.lookup("#search-status").queryLabeled().getText()).isEqualTo("3 found, 5 looked at");
@@ -77,7 +79,7 @@ class SearchViewTest implements SearchView.Actions {
 
     @Test
     void oneDirectoryIsLookedAtUntilAllAreWanted(FxRobot robot) throws Exception {
-        robot.interact(() -> view.ask("/web"));
+        robot.interact(() -> view.ask(Key.of("/web")));
         robot.write("port").push(KeyCode.ENTER);
         await(() -> table(robot).getItems().size() == 1);
         robot.clickOn("#search-directory").push(KeyCode.ENTER);
@@ -104,8 +106,8 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     private WatchUpdate put(String key, long seconds) {
-        var _ = keys.write(new Write.Set(key, "", new Ttl.Seconds(seconds)));
-        return new WatchUpdate.Changed(keys.since(key, keys.etcdIndex()).getLast());
+        var _ = keys.write(new Write.Set(Key.of(key), Bytes.of(""), new Ttl.Seconds(seconds)));
+        return new WatchUpdate.Changed(keys.since(Key.of(key), keys.etcdIndex()).getLast());
     }
 
     private static void press(FxRobot robot, String button) {
@@ -113,8 +115,9 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     private static List<String> listed(FxRobot robot) {
-        return FxExtension.onFx(
-                () -> table(robot).getItems().stream().map(Hit::key).toList());
+        return FxExtension.onFx(() -> table(robot).getItems().stream()
+                .map(hit -> hit.key().toString())
+                .toList());
     }
 
     @Test
@@ -135,7 +138,7 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     @Override
-    public void open(String key) {
+    public void open(Key key) {
         done.add("open " + key);
     }
 
@@ -145,22 +148,22 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     @Override
-    public void delete(List<String> chosen) {
+    public void delete(List<Key> chosen) {
         done.add("delete " + chosen);
     }
 
     @Override
-    public void extend(List<String> chosen, Duration more) {
+    public void extend(List<Key> chosen, Duration more) {
         done.add("extend " + chosen + " " + more);
     }
 
     @Override
-    public void keepForever(List<String> chosen) {
+    public void keepForever(List<Key> chosen) {
         done.add("keep " + chosen);
     }
 
     @Override
-    public void changeTime(List<String> chosen) {
+    public void changeTime(List<Key> chosen) {
         done.add("time " + chosen);
     }
 }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -40,14 +41,15 @@ class EtcdKeysTest {
 
     @Test
     void bytesThatTheV2ApiWouldChangeAreNotSent() throws IOException {
-        String bytes = ByteText.of(new byte[] {(byte) 0xff});
-        for (Write write :
-                List.of(new Write.Set("/a", bytes, Ttl.NONE), new Write.CreateDirectory("/" + bytes, Ttl.NONE))) {
+        Bytes bytes = Bytes.of(new byte[] {(byte) 0xff});
+        for (Write write : List.of(
+                new Write.Set(Key.of("/a"), bytes, Ttl.NONE),
+                new Write.CreateDirectory(Key.of(bytes, Key.SLASH), Ttl.NONE))) {
             WriteResult result = ask("{}", keys -> keys.write(write));
             assertThat(result)
                     .isInstanceOfSatisfying(
                             WriteResult.NotDone.class,
-                            refused -> assertThat(refused.problem().details()).contains("no text"));
+                            refused -> assertThat(refused.problem().details()).contains("binary keys or values"));
         }
     }
 
@@ -58,7 +60,7 @@ class EtcdKeysTest {
 
     /** What is made of this answer to a read. */
     private static ReadResult read(String key, String answer) throws IOException {
-        return ask(answer, keys -> keys.list(key, KeyAccess.NOTHING));
+        return ask(answer, keys -> keys.list(Key.of(key), KeyAccess.NOTHING));
     }
 
     private static <T> T ask(String answer, Function<EtcdKeys, T> question) throws IOException {

@@ -1,11 +1,12 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.keys.KeyPaths;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
@@ -26,7 +27,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
 
     private static final Instant EPOCH = Instant.EPOCH;
 
-    private final Map<String, KeyNode> nodes = new TreeMap<>();
+    private final Map<Key, KeyNode> nodes = new TreeMap<>();
     private final List<String> reads = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
@@ -42,22 +43,27 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
 
     /** Changes a key behind the application's back. */
     public synchronized Event put(String key, String value) {
-        return put(Action.SET, key, Optional.of(value), Ttl.NONE);
+        return put(Action.SET, Key.of(key), Bytes.of(value), Ttl.NONE);
+    }
+
+    /** The same for any bytes. */
+    public synchronized Event put(String key, Bytes value) {
+        return put(Action.SET, Key.of(key), value, Ttl.NONE);
     }
 
     /** Makes a directory behind the application's back. */
     public synchronized Event mkdir(String key) {
-        return put(Action.CREATE, key, Optional.empty(), Ttl.NONE);
+        return put(Action.CREATE, Key.of(key), Optional.empty(), Ttl.NONE);
     }
 
     /** Removes a key, or a directory with all below it, behind the application's back. */
     public synchronized Event remove(String key) {
-        return remove(Action.DELETE, key);
+        return remove(Action.DELETE, Key.of(key));
     }
 
     /** Ends the time to live of a key. */
     public synchronized Event expire(String key) {
-        return remove(Action.EXPIRE, key);
+        return remove(Action.EXPIRE, Key.of(key));
     }
 
     /** Removes a directory with all below it behind the application's back. */
@@ -95,16 +101,20 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     public synchronized Optional<String> value(String key) {
-        return node(key).flatMap(KeyNode::value);
+        return node(key).flatMap(KeyNode::value).map(Bytes::text);
     }
 
     public synchronized Optional<KeyNode> node(String key) {
+        return at(Key.of(key));
+    }
+
+    private Optional<KeyNode> at(Key key) {
         return Optional.ofNullable(nodes.get(key));
     }
 
     /** The paths of all keys and directories, sorted. */
     public synchronized List<String> paths() {
-        return List.copyOf(nodes.keySet());
+        return nodes.keySet().stream().map(Key::toString).toList();
     }
 
     public synchronized long etcdIndex() {
@@ -117,7 +127,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     @Override
-    public synchronized List<Event> since(String key, long index) {
+    public synchronized List<Event> since(Key key, long index) {
         return events.stream()
                 .filter(event -> event.node().key().equals(key))
                 .filter(event -> event.node().modifiedIndex() >= index)
@@ -125,11 +135,11 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     @Override
-    public synchronized ReadResult list(String key, Listing listing) {
-        reads.add(key);
-        KeyNode node = key.equals("/") ? directory("/", Optional.empty(), 0, 0) : nodes.get(key);
+    public synchronized ReadResult list(Key key, Listing listing) {
+        reads.add(key.toString());
+        KeyNode node = key.isRoot() ? directory(key, Optional.empty(), 0, 0) : nodes.get(key);
         if (node == null) {
-            return KeyPaths.ancestors(key).stream()
+            return key.ancestors().stream()
                     .map(nodes::get)
                     .filter(above -> above != null && !above.isDirectory())
                     .findFirst()
@@ -170,7 +180,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
                         Optional.of(w.condition()),
                         () -> put(Action.COMPARE_AND_SWAP, w.key(), w.value(), w.ttl()));
             case Write.CreateInOrder w -> {
-                String key = w.key() + "/" + "%020d".formatted(etcdIndex + 1);
+                Key key = w.key().child("%020d".formatted(etcdIndex + 1));
                 yield absent(key, () -> put(Action.CREATE, key, w.value(), w.ttl()));
             }
             case Write.Refresh w ->
@@ -186,7 +196,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
             case Write.DeleteIf w ->
                 holds(w.key(), Optional.of(w.condition()), () -> remove(Action.COMPARE_AND_DELETE, w.key()));
             case Write.DeleteDirectory w ->
-                nodes.keySet().stream().anyMatch(path -> path.startsWith(w.key() + "/"))
+                nodes.keySet().stream().anyMatch(path -> path.parent().equals(w.key()))
                         ? refused(ErrorCode.DIRECTORY_NOT_EMPTY, w.key())
                         : there(w.key(), () -> remove(Action.DELETE, w.key()));
             case Write.DeleteTree w -> there(w.key(), () -> remove(Action.DELETE, w.key()));
@@ -194,38 +204,36 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
     }
 
     /** What a member answers when it refuses. */
-    public static WriteResult refused(int code, String key) {
+    public static WriteResult refused(int code, Key key) {
         return new WriteResult.NotDone(new Problem.Refused(error(code, key)));
     }
 
-    private static EtcdError error(int code, String key) {
-        return new EtcdError(400, OptionalInt.of(code), "refused", Optional.of(key), OptionalLong.of(1));
+    private static EtcdError error(int code, Key key) {
+        return new EtcdError(400, OptionalInt.of(code), "refused", Optional.of(key.toString()), OptionalLong.of(1));
     }
 
-    private List<KeyNode> children(String directory) {
-        String prefix = directory.equals("/") ? "/" : directory + "/";
+    private List<KeyNode> children(Key directory) {
         return nodes.values().stream()
-                .filter(child -> child.key().startsWith(prefix))
-                .filter(child -> child.key().indexOf('/', prefix.length()) < 0)
-                .filter(child -> !child.isHidden())
+                .filter(child ->
+                        child.key().parent().equals(directory) && !child.key().isHidden())
                 .toList();
     }
 
-    private WriteResult file(String key, java.util.function.Supplier<Event> write) {
-        return node(key).filter(KeyNode::isDirectory).isPresent()
+    private WriteResult file(Key key, java.util.function.Supplier<Event> write) {
+        return at(key).filter(KeyNode::isDirectory).isPresent()
                 ? refused(ErrorCode.NOT_A_FILE, key)
                 : new WriteResult.Done(write.get());
     }
 
-    private WriteResult absent(String key, java.util.function.Supplier<Event> write) {
+    private WriteResult absent(Key key, java.util.function.Supplier<Event> write) {
         return nodes.containsKey(key) ? refused(ErrorCode.KEY_EXISTS, key) : new WriteResult.Done(write.get());
     }
 
-    private WriteResult there(String key, java.util.function.Supplier<Event> write) {
+    private WriteResult there(Key key, java.util.function.Supplier<Event> write) {
         return nodes.containsKey(key) ? new WriteResult.Done(write.get()) : refused(ErrorCode.KEY_NOT_FOUND, key);
     }
 
-    private WriteResult holds(String key, Optional<Condition> condition, java.util.function.Supplier<Event> write) {
+    private WriteResult holds(Key key, Optional<Condition> condition, java.util.function.Supplier<Event> write) {
         KeyNode node = nodes.get(key);
         if (node == null) {
             return refused(ErrorCode.KEY_NOT_FOUND, key);
@@ -241,17 +249,16 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         return holds ? new WriteResult.Done(write.get()) : new WriteResult.Conflict();
     }
 
-    private Event put(Action action, String key, String value, Ttl ttl) {
+    private Event put(Action action, Key key, Bytes value, Ttl ttl) {
         return put(action, key, Optional.of(value), ttl);
     }
 
-    private Event put(Action action, String key, Optional<String> value, Ttl ttl) {
+    private Event put(Action action, Key key, Optional<Bytes> value, Ttl ttl) {
         etcdIndex++;
-        for (int slash = key.indexOf('/', 1); slash > 0; slash = key.indexOf('/', slash + 1)) {
-            String parent = key.substring(0, slash);
+        for (Key parent = key.parent(); !parent.isRoot(); parent = parent.parent()) {
             nodes.putIfAbsent(parent, directory(parent, Optional.empty(), etcdIndex, etcdIndex));
         }
-        Optional<KeyNode> before = node(key);
+        Optional<KeyNode> before = at(key);
         long createdIndex = before.map(KeyNode::createdIndex).orElse(etcdIndex);
         Optional<Duration> left = ttl.time().map(time -> Duration.ofSeconds(time.seconds()));
         KeyNode node = new KeyNode(
@@ -274,9 +281,9 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         return event;
     }
 
-    private Event remove(Action action, String key) {
+    private Event remove(Action action, Key key) {
         etcdIndex++;
-        nodes.keySet().removeIf(path -> path.startsWith(key + "/"));
+        nodes.keySet().removeIf(path -> !path.equals(key) && path.isAtOrBelow(key));
         Optional<KeyNode> before = Optional.ofNullable(nodes.remove(key));
         KeyNode node = new KeyNode(
                 key,
@@ -290,7 +297,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         return told(new Event(action, node, before));
     }
 
-    private static KeyNode directory(String key, Optional<Duration> ttl, long modifiedIndex, long createdIndex) {
+    private static KeyNode directory(Key key, Optional<Duration> ttl, long modifiedIndex, long createdIndex) {
         return new KeyNode(
                 key, Optional.empty(), true, ttl.map(EPOCH::plus), ttl, List.of(), modifiedIndex, createdIndex);
     }

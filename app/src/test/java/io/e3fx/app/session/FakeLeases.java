@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.UnavailableException;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Leases in memory that keep the contract of {@link LeaseAccess}. None ends by itself. Thread-safe. */
 public final class FakeLeases implements LeaseAccess {
@@ -32,7 +34,14 @@ public final class FakeLeases implements LeaseAccess {
     /** Puts a lease there that ends at this time. */
     public synchronized void put(long id, Instant expiration, String... keys) {
         Duration granted = Duration.ofSeconds(60);
-        leases.put(id, new Lease(id, granted, expiration, keys.length, List.of(keys)));
+        leases.put(
+                id,
+                new Lease(
+                        id,
+                        granted,
+                        expiration,
+                        keys.length,
+                        Stream.of(keys).map(Key::of).toList()));
     }
 
     /** Ends a lease. */
@@ -66,7 +75,7 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     @Override
-    public synchronized Optional<Lease> ofKey(String key) throws EtcdException {
+    public synchronized Optional<Lease> ofKey(Key key) throws EtcdException {
         answer();
         return leases.values().stream()
                 .filter(lease -> lease.keys().contains(key))

@@ -3,7 +3,9 @@ package io.e3fx.app.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
@@ -24,7 +26,7 @@ class PastKeysTest {
         deleted("/d/b", 3);
         history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
         deleted("/d/c", 5);
-        assertThat(keys(found(0).deleted("/d", 100))).containsExactly("/d/c", "/d/b");
+        assertThat(keys(found(0).deleted(Key.of("/d"), 100))).containsExactly("/d/c", "/d/b");
     }
 
     @Test
@@ -32,7 +34,7 @@ class PastKeysTest {
         for (int i = 0; i < 10_001; i++) {
             deleted("/d/" + i, i + 2);
         }
-        PastKeys.Result result = found(0).deleted("/", 20_000);
+        PastKeys.Result result = found(0).deleted(Key.ROOT, 20_000);
         assertThat(keys(result)).hasSize(10_000).startsWith("/d/10000").endsWith("/d/1");
         assertThat(((PastKeys.Result.Found) result).isCut()).isTrue();
     }
@@ -40,13 +42,13 @@ class PastKeysTest {
     @Test
     void theVersionThatTheHistoryBeginsWithIsAmongThem() throws Exception {
         history.add(new Event(Action.SET, node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
-        assertThat(values(found(5).versions("/k", 100))).containsExactly("2", "1");
+        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("2", "1");
     }
 
     @Test
     void aKeyThatWasNotChangedSinceHasOneVersion() throws Exception {
         now = Optional.of(node("/k", "only", 4));
-        assertThat(values(found(5).versions("/k", 100))).containsExactly("only");
+        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("only");
     }
 
     private PastKeys found(long compacted) {
@@ -58,31 +60,43 @@ class PastKeysTest {
     }
 
     private void deleted(String key, long index) {
-        KeyNode gone =
-                new KeyNode(key, Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), index, 0);
+        KeyNode gone = new KeyNode(
+                Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), index, 0);
         history.add(new Event(Action.DELETE, gone, Optional.of(node(key, "v", index - 1))));
     }
 
     private static KeyNode node(String key, String value, long index) {
-        return new KeyNode(key, Optional.of(value), false, Optional.empty(), Optional.empty(), List.of(), index, index);
+        return new KeyNode(
+                Key.of(key),
+                Optional.of(Bytes.of(value)),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                index,
+                index);
     }
 
     private static List<String> keys(PastKeys.Result result) {
         return ((PastKeys.Result.Found) result)
-                .changes().stream().map(event -> event.node().key()).toList();
+                .changes().stream()
+                        .map(event -> event.node().key())
+                        .map(Key::toString)
+                        .toList();
     }
 
     private static List<String> values(PastKeys.Result result) {
         return ((PastKeys.Result.Found) result)
                 .changes().stream()
                         .map(event -> event.node().value().orElseThrow())
+                        .map(Bytes::text)
                         .toList();
     }
 
     /** Keys of which one is there. */
     private final class OneKey implements KeyAccess {
         @Override
-        public ReadResult list(String directory, Listing listing) {
+        public ReadResult list(Key directory, Listing listing) {
             return now.<ReadResult>map(node -> new ReadResult.Found(node, 10))
                     .orElseGet(() -> new ReadResult.Missing(10));
         }

@@ -2,7 +2,9 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class RetryingKeysTest {
 
     private static final WriteResult NO_ANSWER = new WriteResult.Unknown("cut");
-    private static final Write CREATE = new Write.Create("/k", "1", Ttl.NONE);
+    private static final Write CREATE = new Write.Create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
 
     private final FakeKeys cluster = new FakeKeys();
     private boolean isGivenUp;
@@ -24,13 +26,13 @@ class RetryingKeysTest {
     void whatWasDoneAndNotAnsweredIsNotRepeated() {
         long read = cluster.put("/a", "old").node().modifiedIndex();
         cluster.loseNextAnswer(NO_ANSWER);
-        Write swap = new Write.Swap("/a", "new", Ttl.NONE, Condition.prevIndex(read));
+        Write swap = new Write.Swap(Key.of("/a"), Bytes.of("new"), Ttl.NONE, Condition.prevIndex(read));
         assertThat(keys.write(swap))
                 .isInstanceOfSatisfying(
                         WriteResult.Done.class,
                         done -> assertThat(done.event().prevNode().orElseThrow().value())
                                 .as("what undoing needs")
-                                .contains("old"));
+                                .contains(Bytes.of("old")));
         assertThat(cluster.takeWrites()).hasSize(1);
     }
 
@@ -69,7 +71,8 @@ class RetryingKeysTest {
     @Test
     void whatComparesNothingIsNotRepeated() {
         cluster.answerNextWrite(NO_ANSWER);
-        assertThat(keys.write(new Write.Set("/k", "1", Ttl.NONE))).isEqualTo(NO_ANSWER);
+        assertThat(keys.write(new Write.Set(Key.of("/k"), Bytes.of("1"), Ttl.NONE)))
+                .isEqualTo(NO_ANSWER);
         assertThat(cluster.takeWrites()).hasSize(1);
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.RealEtcd;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -61,8 +63,8 @@ class SessionIT {
         awaitLive();
         other.set("/a", "1");
         other.set("/b", "2");
-        assertThat(nextChange().node().key()).isEqualTo("/a");
-        assertThat(nextChange().node().key()).isEqualTo("/b");
+        assertThat(nextChange().node().key()).isEqualTo(Key.of("/a"));
+        assertThat(nextChange().node().key()).isEqualTo(Key.of("/b"));
     }
 
     @Test
@@ -73,7 +75,7 @@ class SessionIT {
             String value = Integer.toString(round);
             session.reconnect();
             other.set("/k", value);
-            assertThat(nextChange().node().value()).contains(value);
+            assertThat(nextChange().node().value()).contains(Bytes.of(value));
         }
         assertThat(updates.stream().filter(update -> update instanceof WatchUpdate.Reload))
                 .isEmpty();
@@ -84,12 +86,13 @@ class SessionIT {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();
-        assertThat(keys.read("/none")).isInstanceOf(ReadResult.Missing.class);
-        WriteResult created = keys.create("/k", "1", Ttl.NONE);
+        assertThat(keys.read(Key.of("/none"))).isInstanceOf(ReadResult.Missing.class);
+        WriteResult created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         long modifiedIndex = ((WriteResult.Done) created).event().node().modifiedIndex();
         other.set("/k", "2");
-        assertThat(keys.save("/k", "3", Ttl.NONE, modifiedIndex)).isEqualTo(new WriteResult.Conflict());
-        assertThat(keys.create("/k/below", "", Ttl.NONE))
+        assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modifiedIndex))
+                .isEqualTo(new WriteResult.Conflict());
+        assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteResult.NotDone.class,
                         notDone -> assertThat(notDone.problem()).isInstanceOf(Problem.Refused.class));
@@ -144,7 +147,7 @@ class SessionIT {
     void aUserWhoseRoleIsForWhatIsBelowADirectoryStartsThereAndIsToldOfChanges() throws Exception {
         session.start();
         awaitLive();
-        session.keys().create("/app/a", "1", Ttl.NONE);
+        session.keys().create(Key.of("/app/a"), Bytes.of("1"), Ttl.NONE);
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         String role = "{\"role\":\"app\",\"permissions\":{\"kv\":{\"read\":[\"/app/*\"],\"write\":[\"/app/*\"]}}}";
         ok(json("PUT", "/v2/auth/roles/app", role), session);
@@ -157,19 +160,21 @@ class SessionIT {
         }
         ClusterAccess all = as("ada", "s3cret");
         assertThat(check(all).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
-        assertThat(check(all.startingAt("/app")).isUsable()).isTrue();
-        assertThat(check(all.startingAt("/app/none")).failure()).contains(new ConnectionFinding.NoStart("/app/none"));
+        assertThat(check(all.startingAt(Key.of("/app"))).isUsable()).isTrue();
+        assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
+                .contains(new ConnectionFinding.NoStart("/app/none"));
         BlockingQueue<WatchUpdate> told = new LinkedBlockingQueue<>();
-        try (Session here = new Session(all.startingAt("/app"), told::add, _ -> {}, _ -> {}, InstantSource.system())) {
-            assertThat(here.keys().read("/app")).isInstanceOf(ReadResult.Found.class);
+        try (Session here =
+                new Session(all.startingAt(Key.of("/app")), told::add, _ -> {}, _ -> {}, InstantSource.system())) {
+            assertThat(here.keys().read(Key.of("/app"))).isInstanceOf(ReadResult.Found.class);
             here.start();
-            here.keys().create("/app/b", "2", Ttl.NONE);
+            here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
             WatchUpdate update = told.poll(15, TimeUnit.SECONDS);
             assertThat(update).isInstanceOf(WatchUpdate.Reload.class);
             assertThat(told.poll(15, TimeUnit.SECONDS)).isInstanceOf(WatchUpdate.Live.class);
-            here.keys().create("/app/c", "3", Ttl.NONE);
+            here.keys().create(Key.of("/app/c"), Bytes.of("3"), Ttl.NONE);
             while (!(update instanceof WatchUpdate.Changed changed)
-                    || !changed.event().node().key().equals("/app/c")) {
+                    || !changed.event().node().key().equals(Key.of("/app/c"))) {
                 update = told.poll(15, TimeUnit.SECONDS);
                 assertThat(update).as("told in time").isNotNull();
             }
@@ -191,7 +196,7 @@ class SessionIT {
                     }
                 },
                 InstantSource.system())) {
-            logged.keys().create("/logged", "it's \"this\"", Ttl.NONE);
+            logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = sent.poll(5, TimeUnit.SECONDS);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,9 @@ class SubtreeReaderTest {
         keys.put("/a/d", "22");
         SubtreeReader.Result result = read("/a", FIVE);
         assertThat(result).isInstanceOfSatisfying(SubtreeReader.Result.Read.class, read -> {
-            assertThat(read.subtree().nodes()).extracting(KeyNode::key).containsExactly("/a", "/a/b", "/a/d", "/a/b/c");
+            assertThat(read.subtree().nodes())
+                    .extracting(KeyNode::key)
+                    .containsExactly(Key.of("/a"), Key.of("/a/b"), Key.of("/a/d"), Key.of("/a/b/c"));
             assertThat(read.subtree().keyCount()).isEqualTo(2);
             assertThat(read.subtree().directoryCount()).isEqualTo(2);
             assertThat(read.subtree().valueBytes()).isEqualTo(3);
@@ -70,12 +73,13 @@ class SubtreeReaderTest {
     void readingEndsWhenItIsToldTo() {
         keys.put("/a/b/c", "1");
         List<Integer> seen = new ArrayList<>();
-        SubtreeReader.Result result = new SubtreeReader(keys, FIVE).read("/a", () -> !seen.isEmpty(), seen::add);
+        SubtreeReader.Result result =
+                new SubtreeReader(keys, FIVE).read(Key.of("/a"), () -> !seen.isEmpty(), seen::add);
         assertThat(result).isEqualTo(new SubtreeReader.Result.Cancelled());
         assertThat(seen).containsExactly(2);
     }
 
     private SubtreeReader.Result read(String path, SubtreeReader.Bounds bounds) {
-        return new SubtreeReader(keys, bounds).read(path, () -> false, _ -> {});
+        return new SubtreeReader(keys, bounds).read(Key.of(path), () -> false, _ -> {});
     }
 }

@@ -2,6 +2,8 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,12 +26,14 @@ class TtlRequestsTest {
     @Test
     void theFirstExpiringKeyIsNamed() {
         keys.put("/a", "v");
-        keys.create("/b", "v", new Ttl.Seconds(60));
+        keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
         assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
         assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
     }
 
     private TtlRequests.Expiring probe(List<String> paths) {
-        return ((Result.Done<TtlRequests.Expiring>) TtlRequests.firstExpiring(keys, paths)).value();
+        return ((Result.Done<TtlRequests.Expiring>) TtlRequests.firstExpiring(
+                        keys, paths.stream().map(Key::of).toList()))
+                .value();
     }
 }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,7 +45,7 @@ class WatchLoopTest {
         member.start();
         client = new V2Client(
                 List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())));
-        loop = new WatchLoop(client, "/", updates::add, () -> Instant.EPOCH);
+        loop = new WatchLoop(client, Key.ROOT, updates::add, () -> Instant.EPOCH);
         threads.execute(loop);
     }
 

@@ -7,9 +7,11 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.members.CardsVisibility;
+import io.e3fx.app.session.Format1Files;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.tabs.OpenTabs;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +52,25 @@ class SettingsFileTest {
     Path folder;
 
     @Test
+    void tabsAndBookmarksOfFormat1AreReadAndSurviveASave(@TempDir Path recorded) throws Exception {
+        Format1Files.copy("", recorded);
+        SettingsFile file = new SettingsFile(recorded);
+        Settings settings = file.load().settings();
+        OpenTabs tabs = settings.clusters().tabs().get("cdf818194e3a8c32-v3");
+        assertThat(tabs.paths())
+                .startsWith(Format1Files.KEYS_IN_SETTINGS.toArray(Key[]::new))
+                .endsWith(Key.ROOT);
+        assertThat(tabs.shown()).contains(Key.of("foo"));
+        assertThat(settings.clusters().marks().get("cdf818194e3a8c32-v3"))
+                .isEqualTo(new KnownClusters.Marks(
+                        Format1Files.KEYS_IN_SETTINGS, Format1Files.KEYS_IN_SETTINGS.reversed()));
+        Settings more =
+                settings.with(settings.clusters().with("other", new KnownClusters.Marks(Format1Files.KEYS, List.of())));
+        file.save(more);
+        assertThat(file.load().settings()).isEqualTo(more);
+    }
+
+    @Test
     void whatWasSavedIsLoaded() throws IOException {
         Settings settings = new Settings(
                 new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE),
@@ -60,11 +81,12 @@ class SettingsFileTest {
                         List.of(ORDERS),
                         List.of(ORDERS.named(""), ORDERS),
                         List.of("http://a:1"),
-                        Map.of("id", new OpenTabs(List.of("/a", "/ä/\"b"), Optional.of("/a"))),
+                        Map.of("id", new OpenTabs(List.of(Key.of("/a"), Key.of("/ä/\"b")), Optional.of(Key.of("/a")))),
                         List.of("https://prod:2379"),
                         Map.of(
                                 "id",
-                                new KnownClusters.Marks(List.of("/marked", "/\u2060plain"), List.of("/watched")))));
+                                new KnownClusters.Marks(
+                                        List.of(Key.of("/marked"), Key.of("plain")), List.of(Key.of("/watched"))))));
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
@@ -120,9 +142,11 @@ class SettingsFileTest {
         List<String> many = IntStream.range(0, OpenTabs.MOST_TABS + 1)
                 .mapToObj(n -> "/" + n)
                 .toList();
-        assertThat(new OpenTabs(many, Optional.of("/0")).paths()).hasSize(OpenTabs.MOST_TABS);
+        assertThat(new OpenTabs(many.stream().map(Key::of).toList(), Optional.of(Key.of("/0"))).paths())
+                .hasSize(OpenTabs.MOST_TABS);
         String tooLong = "/" + "x".repeat(OpenTabs.LONGEST_PATH);
-        assertThat(new OpenTabs(List.of(tooLong), Optional.of(tooLong))).isEqualTo(OpenTabs.none());
+        assertThat(new OpenTabs(List.of(Key.of(tooLong)), Optional.of(Key.of(tooLong))))
+                .isEqualTo(OpenTabs.none());
     }
 
     /** Written by the version before connections were kept. */
@@ -152,7 +176,9 @@ class SettingsFileTest {
                                         List.of("http://a:2379", "b"),
                                         Map.of(
                                                 "cdf818194e3a8c32",
-                                                new OpenTabs(List.of("/a", "/b"), Optional.of("/a"))),
+                                                new OpenTabs(
+                                                        List.of(Key.of("/a"), Key.of("/b")),
+                                                        Optional.of(Key.of("/a")))),
                                         List.of("http://p:2379"),
                                         Map.of())),
                         Optional.empty()));
@@ -176,7 +202,7 @@ class SettingsFileTest {
     }
 
     private static OpenTabs tabs(String path) {
-        return new OpenTabs(List.of(path), Optional.of(path));
+        return new OpenTabs(List.of(Key.of(path)), Optional.of(Key.of(path)));
     }
 
     @Test

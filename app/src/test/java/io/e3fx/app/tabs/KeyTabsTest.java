@@ -3,85 +3,90 @@ package io.e3fx.app.tabs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.tabs.KeyTabs.Tab;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeyTabsTest {
 
-    private Set<String> drafts = Set.of();
+    private Set<Key> drafts = Set.of();
     private final KeyTabsViewModel model = new KeyTabsViewModel(() -> drafts);
 
     @Test
     void whatIsLookedAtTakesOverThePreview() {
-        model.show("/a");
-        model.show("/b");
+        model.show(Key.of("/a"));
+        model.show(Key.of("/b"));
         assertThat(tabs()).isEqualTo(List.of("/b*"));
         assertThat(shown()).contains("/b");
     }
 
     @Test
     void aPinnedTabStaysAndTheNextPreviewOpensBesideIt() {
-        model.open("/a");
-        model.open("/b");
-        model.show("/a");
-        model.show("/c");
+        model.open(Key.of("/a"));
+        model.open(Key.of("/b"));
+        model.show(Key.of("/a"));
+        model.show(Key.of("/c"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/c*", "/b"));
     }
 
     @Test
     void ofManyTabsThatStayThoseThatWereShownLastAreThereNextTime() {
-        IntStream.range(0, OpenTabs.MOST_TABS + 1).forEach(n -> model.open("/" + n));
-        model.show("/0");
+        IntStream.range(0, OpenTabs.MOST_TABS + 1).forEach(n -> model.open(Key.of("/" + n)));
+        model.show(Key.of("/0"));
         OpenTabs staying = model.tabsProperty().get().staying();
-        assertThat(staying.paths()).hasSize(OpenTabs.MOST_TABS).contains("/0").doesNotContain("/1");
-        assertThat(staying.shown()).contains("/0");
+        assertThat(staying.paths())
+                .hasSize(OpenTabs.MOST_TABS)
+                .contains(Key.of("/0"))
+                .doesNotContain(Key.of("/1"));
+        assertThat(staying.shown()).contains(Key.of("/0"));
     }
 
     @Test
     void tabsOfBeforeTakeOnlyTheRoomThatThereIs() {
-        IntStream.range(0, KeyTabs.MOST_TABS - 1).forEach(n -> model.open("/" + n));
-        model.openAgain(new OpenTabs(List.of("/x", "/y"), Optional.of("/y")), "/");
-        assertThat(model.paths()).hasSize(KeyTabs.MOST_TABS).startsWith("/x", "/0");
+        IntStream.range(0, KeyTabs.MOST_TABS - 1).forEach(n -> model.open(Key.of("/" + n)));
+        model.openAgain(new OpenTabs(List.of(Key.of("/x"), Key.of("/y")), Optional.of(Key.of("/y"))), Key.ROOT);
+        assertThat(model.paths()).hasSize(KeyTabs.MOST_TABS).startsWith(Key.of("/x"), Key.of("/0"));
         assertThat(shown()).contains("/" + (KeyTabs.MOST_TABS - 2));
     }
 
     @Test
     void aKeyIsOpenOnce() {
-        model.open("/a");
-        model.show("/b");
-        model.show("/a");
-        model.open("/a");
+        model.open(Key.of("/a"));
+        model.show(Key.of("/b"));
+        model.show(Key.of("/a"));
+        model.open(Key.of("/a"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/b*"));
         assertThat(shown()).contains("/a");
     }
 
     @Test
     void aKeyWithADraftIsNeverShownInThePreview() {
-        drafts = Set.of("/a");
-        model.show("/a");
-        model.show("/b");
+        drafts = Set.of(Key.of("/a"));
+        model.show(Key.of("/a"));
+        model.show(Key.of("/b"));
         assertThat(tabs()).isEqualTo(List.of("/a", "/b*"));
     }
 
     @Test
     void whenTheShownTabIsClosedTheOneThatWasShownBeforeIs() {
-        List.of("/a", "/b", "/c", "/a", "/c").forEach(model::open);
-        model.close("/c"::equals);
+        List.of("/a", "/b", "/c", "/a", "/c").forEach(path -> model.open(Key.of(path)));
+        model.close(Key.of("/c")::equals);
         assertThat(shown()).contains("/a");
-        model.close("/b"::equals);
+        model.close(Key.of("/b")::equals);
         assertThat(shown()).as("another one was closed").contains("/a");
-        model.close("/a"::equals);
+        model.close(Key.of("/a")::equals);
         assertThat(shown()).isEmpty();
     }
 
     @Test
     void othersAndAllAreClosed() {
-        List.of("/a", "/b", "/c").forEach(model::open);
-        model.close(path -> !path.equals("/b"));
+        List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
+        model.close(path -> !path.equals(Key.of("/b")));
         assertThat(tabs()).isEqualTo(List.of("/b"));
         assertThat(shown()).contains("/b");
         model.close(_ -> true);
@@ -90,7 +95,7 @@ class KeyTabsTest {
 
     @Test
     void nextAndPreviousGoRoundTheEnd() {
-        List.of("/a", "/b", "/c").forEach(model::open);
+        List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
         model.next();
         assertThat(shown()).contains("/a");
         model.previous();
@@ -101,40 +106,42 @@ class KeyTabsTest {
 
     @Test
     void beyondTheBoundTheOneThatWasNotShownForLongestIsClosedButNoneWithADraft() {
-        drafts = Set.of("/0");
-        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open("/" + number));
-        model.show("/1");
+        drafts = Set.of(Key.of("/0"));
+        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open(Key.of("/" + number)));
+        model.show(Key.of("/1"));
         assertThat(model.paths()).hasSize(KeyTabs.MOST_TABS);
-        model.open("/one more");
+        model.open(Key.of("/one more"));
         assertThat(model.paths())
                 .hasSize(KeyTabs.MOST_TABS)
-                .contains("/0", "/1", "/one more")
-                .doesNotContain("/2");
+                .contains(Key.of("/0"), Key.of("/1"), Key.of("/one more"))
+                .doesNotContain(Key.of("/2"));
     }
 
     @Test
     void whenAllHaveDraftsTheOldestIsClosedAllTheSame() {
         drafts = IntStream.range(0, KeyTabs.MOST_TABS)
                 .mapToObj(number -> "/" + number)
-                .collect(java.util.stream.Collectors.toSet());
-        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open("/" + number));
-        model.show("/one more");
+                .map(Key::of)
+                .collect(Collectors.toSet());
+        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open(Key.of("/" + number)));
+        model.show(Key.of("/one more"));
         assertThat(model.paths())
                 .hasSize(KeyTabs.MOST_TABS)
-                .contains("/one more")
-                .doesNotContain("/0");
+                .contains(Key.of("/one more"))
+                .doesNotContain(Key.of("/0"));
     }
 
     @Test
     void titlesAreTheLastPartsWithAsMuchBeforeThemAsTellsThemApart() {
-        List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(model::open);
-        assertThat(model.tabsProperty().get().titles())
+        List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(path -> model.open(Key.of(path)));
+        assertThat(model.tabsProperty().get().titles().entrySet().stream()
+                        .collect(Collectors.toMap(title -> title.getKey().toString(), Map.Entry::getValue)))
                 .isEqualTo(Map.of(
                         "/", "/",
                         "/a/x/name", "a/x/name",
                         "/b/x/name", "b/x/name",
                         "/b/y", "y",
-                        "/name", "name",
+                        "/name", "/name",
                         "/b", "b"));
     }
 
@@ -145,6 +152,6 @@ class KeyTabsTest {
     }
 
     private Optional<String> shown() {
-        return model.tabsProperty().get().shown();
+        return model.tabsProperty().get().shown().map(Key::toString);
     }
 }

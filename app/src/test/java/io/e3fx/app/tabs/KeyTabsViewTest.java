@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class KeyTabsViewTest implements KeyTabsView.Host {
 
-    private final SimpleObjectProperty<Set<String>> drafts = new SimpleObjectProperty<>(Set.of());
+    private final SimpleObjectProperty<Set<Key>> drafts = new SimpleObjectProperty<>(Set.of());
     private final KeyTabsViewModel model = new KeyTabsViewModel(drafts::get);
     private final List<String> copied = new ArrayList<>();
     private KeyTabsView view;
@@ -42,8 +43,8 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Test
     void aTabIsShownByAClickKeptByADoubleClickAndClosedByTheMiddleButton(FxRobot robot) {
         robot.interact(() -> {
-            model.open("/a/one");
-            model.show("/a/two");
+            model.open(Key.of("/a/one"));
+            model.show(Key.of("/a/two"));
         });
         assertThat(handle("/a/two").getPseudoClassStates().toString()).contains("preview");
         robot.clickOn(title("one"));
@@ -51,27 +52,27 @@ class KeyTabsViewTest implements KeyTabsView.Host {
         robot.doubleClickOn(title("two"));
         assertThat(handle("/a/two").getPseudoClassStates().toString()).doesNotContain("preview");
         robot.clickOn(title("one"), MouseButton.MIDDLE);
-        assertThat(model.paths()).isEqualTo(List.of("/a/two"));
+        assertThat(model.paths()).isEqualTo(List.of(Key.of("/a/two")));
     }
 
     @Test
     void theKeyboardGoesThroughTheTabsAndClosesThem(FxRobot robot) {
         robot.interact(() -> {
-            List.of("/a", "/b", "/c").forEach(model::open);
+            List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
             handle("/c").requestFocus();
         });
         robot.push(KeyCode.RIGHT);
         assertThat(shown()).isEqualTo("/a");
         assertThat(handle("/a").isFocused()).as("the focus goes along").isTrue();
         robot.push(KeyCode.DELETE);
-        assertThat(model.paths()).isEqualTo(List.of("/b", "/c"));
+        assertThat(model.paths()).isEqualTo(List.of(Key.of("/b"), Key.of("/c")));
     }
 
     @Test
     void aTabSaysItsPathAndThatThereIsADraft(FxRobot robot) {
         robot.interact(() -> {
-            model.open("/a/one");
-            drafts.set(Set.of("/a/one"));
+            model.open(Key.of("/a/one"));
+            drafts.set(Set.of(Key.of("/a/one")));
         });
         assertThat(handle("/a/one").getAccessibleText()).isEqualTo("/a/one, with a draft");
         assertThat(view.lookup(".draft-dot").isVisible()).isTrue();
@@ -81,20 +82,20 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void theShownTabIsInSightAlsoAmongManyAndAllAreInAList(FxRobot robot) throws Exception {
-        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
+        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
         awaitInSight("/directory/key19");
         assertThat(view.lookup("#all-tabs").isVisible()).isTrue();
-        robot.interact(() -> model.show("/directory/key0"));
+        robot.interact(() -> model.show(Key.of("/directory/key0")));
         awaitInSight("/directory/key0");
         robot.clickOn("#all-tabs");
         robot.push(KeyCode.ESCAPE);
-        robot.interact(() -> model.close(path -> !path.endsWith("key3")));
+        robot.interact(() -> model.close(path -> !path.toString().endsWith("key3")));
         assertThat(view.lookup("#all-tabs").isVisible()).isFalse();
     }
 
     @Test
     void theWheelGoesToOtherTabsAndStaysThere(FxRobot robot) throws Exception {
-        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open("/directory/key" + number)));
+        robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
         awaitInSight("/directory/key19");
         robot.moveTo(title("key19")).scroll(100, VerticalDirection.UP);
         awaitInSight("/directory/key0");
@@ -105,26 +106,26 @@ class KeyTabsViewTest implements KeyTabsView.Host {
 
     @Test
     void theMenuClosesOthersAndCopiesThePath(FxRobot robot) {
-        robot.interact(() -> List.of("/a", "/b", "/c").forEach(model::open));
+        robot.interact(() -> List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path))));
         robot.rightClickOn(title("b")).clickOn("Copy path");
         assertThat(copied).isEqualTo(List.of("/b"));
         robot.rightClickOn(title("b")).clickOn("Close others");
-        assertThat(model.paths()).isEqualTo(List.of("/b"));
+        assertThat(model.paths()).isEqualTo(List.of(Key.of("/b")));
     }
 
     @Override
-    public boolean isDirectory(String path) {
+    public boolean isDirectory(Key path) {
         return false;
     }
 
     @Override
-    public void close(Predicate<String> isClosed) {
+    public void close(Predicate<Key> isClosed) {
         model.close(isClosed);
     }
 
     @Override
-    public void copyPath(String path) {
-        copied.add(path);
+    public void copyPath(Key path) {
+        copied.add(path.toString());
     }
 
     @Override
@@ -142,7 +143,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     private String shown() {
-        return model.tabsProperty().get().shown().orElse("");
+        return model.tabsProperty().get().shown().orElse(Key.of("")).toString();
     }
 
     private Node title(String text) {

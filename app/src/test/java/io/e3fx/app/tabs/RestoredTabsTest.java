@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +17,7 @@ class RestoredTabsTest {
     private final FakeKeys access = new FakeKeys();
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
     private final RestoredTabs returning =
-            new RestoredTabs(tabs, access, new Background(Runnable::run, new FxMailbox(Runnable::run)), "/");
+            new RestoredTabs(tabs, access, new Background(Runnable::run, new FxMailbox(Runnable::run)), Key.ROOT);
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach
@@ -24,44 +25,46 @@ class RestoredTabsTest {
         access.put("/a", "1");
         access.put("/d/one", "1");
         access.put("/d/two", "2");
-        tabs.show("/");
+        tabs.show(Key.ROOT);
     }
 
     @Test
     void theTabsOfBeforeAreOpenAgainApartFromThoseWhoseKeyIsGone() {
         open(List.of("/a", "/gone", "/d"), "/d");
-        assertThat(tabs.paths()).isEqualTo(List.of("/a", "/d"));
-        assertThat(tabs.tabsProperty().get().shown()).contains("/d");
-        assertThat(remembered).isEqualTo(new OpenTabs(List.of("/a", "/d"), Optional.of("/d")));
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d"));
+        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a"), Key.of("/d")), Optional.of(Key.of("/d"))));
     }
 
     @Test
     void whenTheOneThatWasShownIsGoneTheRootStays() {
         open(List.of("/a", "/gone"), "/gone");
-        assertThat(tabs.paths()).isEqualTo(List.of("/a", "/"));
-        assertThat(tabs.tabsProperty().get().shown()).contains("/");
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.ROOT));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.ROOT);
     }
 
     @Test
     void whoHasLookedAtSomethingMeanwhileIsNotDisturbed() {
-        tabs.show("/d/two");
+        tabs.show(Key.of("/d/two"));
         open(List.of("/a", "/d/two"), "/a");
-        assertThat(tabs.paths()).isEqualTo(List.of("/a", "/d/two"));
-        assertThat(tabs.tabsProperty().get().shown()).contains("/d/two");
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d/two")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d/two"));
     }
 
     @Test
     void onlyWhatStaysIsRememberedAndNothingOnceThePageIsClosed() {
         open(List.of(), "");
-        tabs.open("/a");
-        tabs.show("/d");
-        assertThat(remembered).isEqualTo(new OpenTabs(List.of("/a"), Optional.empty()));
+        tabs.open(Key.of("/a"));
+        tabs.show(Key.of("/d"));
+        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a")), Optional.empty()));
         returning.close();
         tabs.close(_ -> true);
-        assertThat(remembered.paths()).containsExactly("/a");
+        assertThat(remembered.paths()).containsExactly(Key.of("/a"));
     }
 
     private void open(List<String> paths, String shown) {
-        returning.open(new OpenTabs(paths, Optional.of(shown)), now -> remembered = now);
+        returning.open(
+                new OpenTabs(paths.stream().map(Key::of).toList(), Optional.of(Key.of(shown))),
+                now -> remembered = now);
     }
 }

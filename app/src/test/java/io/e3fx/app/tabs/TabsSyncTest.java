@@ -8,6 +8,8 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.tabs.KeyTabs.Tab;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ class TabsSyncTest {
 
     private final FakeKeys access = new FakeKeys();
     private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final KeyTreeViewModel keys = new KeyTreeViewModel("/", access, background, Object::toString);
+    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, access, background, Object::toString);
     private final EditorViewModel editor =
             new EditorViewModel(access, background, () -> Instant.EPOCH, keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
@@ -28,56 +30,56 @@ class TabsSyncTest {
         access.put("/a/one", "1");
         access.put("/b/two", "2");
         new TabsSync(keys, tabs, editor).follow();
-        keys.open("/");
+        keys.open(Key.ROOT);
     }
 
     @Test
     void whatIsChosenInTheTreeIsShownAndTakesOverThePreview() {
-        keys.select(Optional.of("/a/one"));
-        keys.select(Optional.of("/b/two"));
-        assertThat(tabs.paths()).isEqualTo(List.of("/b/two"));
-        assertThat(editor.stateProperty().get().path()).contains("/b/two");
+        keys.select(Optional.of(Key.of("/a/one")));
+        keys.select(Optional.of(Key.of("/b/two")));
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/b/two")));
+        assertThat(editor.stateProperty().get().path()).contains(Key.of("/b/two"));
     }
 
     @Test
     void aTabThatIsShownIsChosenInTheTreeWhichOpensTheWayToIt() {
-        tabs.open("/a/one");
-        tabs.open("/b/two");
-        tabs.show("/a/one");
-        assertThat(keys.selectedProperty().get()).contains("/a/one");
-        assertThat(keys.isOpen("/a")).isTrue();
+        tabs.open(Key.of("/a/one"));
+        tabs.open(Key.of("/b/two"));
+        tabs.show(Key.of("/a/one"));
+        assertThat(keys.selectedProperty().get()).contains(Key.of("/a/one"));
+        assertThat(keys.isOpen(Key.of("/a"))).isTrue();
         assertThat(editor.stateProperty().get().shown().flatMap(node -> node.value()))
-                .contains("1");
+                .contains(Bytes.of("1"));
     }
 
     @Test
     void afterTheLastTabIsClosedNothingIsChosenAndTheSameKeyCanBeChosenAgain() {
-        keys.select(Optional.of("/a/one"));
+        keys.select(Optional.of(Key.of("/a/one")));
         tabs.close(_ -> true);
         assertThat(keys.selectedProperty().get()).isEmpty();
         assertThat(editor.stateProperty().get().path()).isEmpty();
-        keys.select(Optional.of("/a/one"));
-        assertThat(tabs.paths()).isEqualTo(List.of("/a/one"));
+        keys.select(Optional.of(Key.of("/a/one")));
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a/one")));
     }
 
     @Test
     void aKeyThatIsEditedStays() {
-        keys.select(Optional.of("/a/one"));
+        keys.select(Optional.of(Key.of("/a/one")));
         editor.edit();
-        keys.select(Optional.of("/b/two"));
-        assertThat(tabs.paths()).isEqualTo(List.of("/a/one", "/b/two"));
+        keys.select(Optional.of(Key.of("/b/two")));
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a/one"), Key.of("/b/two")));
     }
 
     @Test
     void aDraftOutlivesItsTabAndComesBackInOneThatStays() {
-        keys.select(Optional.of("/a/one"));
+        keys.select(Optional.of(Key.of("/a/one")));
         editor.edit();
-        editor.type("mine");
-        tabs.close("/a/one"::equals);
-        assertThat(editor.draftKeys()).containsExactly("/a/one");
-        keys.select(Optional.of("/a/one"));
-        assertThat(editor.stateProperty().get().typed()).contains("mine");
-        assertThat(tabs.tabsProperty().get().tab("/a/one").filter(Tab::isPinned))
+        editor.type(Bytes.of("mine"));
+        tabs.close(Key.of("/a/one")::equals);
+        assertThat(editor.draftKeys()).containsExactly(Key.of("/a/one"));
+        keys.select(Optional.of(Key.of("/a/one")));
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        assertThat(tabs.tabsProperty().get().tab(Key.of("/a/one")).filter(Tab::isPinned))
                 .isPresent();
     }
 }

@@ -6,8 +6,10 @@ import io.e3fx.app.terminal.CurlLine.Note;
 import io.e3fx.app.terminal.CurlLine.Reason;
 import io.e3fx.app.terminal.CurlLine.Result;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -151,7 +153,10 @@ class CurlLineTest {
     @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
     void whatIsCopiedAsCurlIsReadBackAsItWas(String value) {
         RawRequest request = KeyRequests.of(new Write.Swap(
-                "/a b/" + (value.isEmpty() ? "x" : value), value, new Ttl.Seconds(5), Condition.prevIndex(7)));
+                Key.of("/a b/" + (value.isEmpty() ? "x" : value)),
+                Bytes.of(value),
+                new Ttl.Seconds(5),
+                Condition.prevIndex(7)));
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(CurlLine.parse(line))
                 .isInstanceOfSatisfying(
@@ -161,7 +166,8 @@ class CurlLineTest {
 
     @Test
     void whatIsCopiedOfTheV3ApiIsReadBackAsItWas() {
-        RawRequest request = KeyRequests.of(ApiVersion.V3, new Write.Create("/it's", "\uDCFF\n", Ttl.NONE))
+        RawRequest request = KeyRequests.of(
+                        ApiVersion.V3, new Write.Create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(request(line)).isEqualTo(request);

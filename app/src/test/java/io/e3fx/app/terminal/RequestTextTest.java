@@ -3,8 +3,10 @@ package io.e3fx.app.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -43,22 +45,30 @@ class RequestTextTest {
 
     @Test
     void charactersThatAUrlCanNotHoldAreEscaped() {
-        assertThat(TEXT.curl(KeyRequests.read("/a b/\u00e4?")))
+        assertThat(TEXT.curl(KeyRequests.read(Key.of("/a b/\u00e4?"))))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a%20b/%C3%A4%3F");
     }
 
     @Test
     void aSwapNamesTheIndexThatWasReadAndKeepsTheTimeThatAKeyHasLeft() {
         KeyNode node = new KeyNode(
-                "/a", Optional.of("0"), false, Optional.empty(), Optional.of(Duration.ofSeconds(90)), List.of(), 7, 7);
-        assertThat(TEXT.curl(KeyRequests.save(node, "1")))
+                Key.of("/a"),
+                Optional.of(Bytes.of("0")),
+                false,
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(90)),
+                List.of(),
+                7,
+                7);
+        assertThat(TEXT.curl(KeyRequests.save(node, Bytes.of("1"))))
                 .isEqualTo("curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d" + " ttl=90");
-        assertThat(TEXT.etcdctl(KeyRequests.save(node, "1"))).contains(CTL + "set --swap-with-index 7 --ttl 90 /a 1");
+        assertThat(TEXT.etcdctl(KeyRequests.save(node, Bytes.of("1"))))
+                .contains(CTL + "set --swap-with-index 7 --ttl 90 /a 1");
     }
 
     @Test
     void whatEtcdctlHasNoWordForIsAbsent() {
-        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.Refresh("/a", new Ttl.Seconds(5), Optional.empty()))))
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.Refresh(Key.of("/a"), new Ttl.Seconds(5), Optional.empty()))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
@@ -68,18 +78,18 @@ class RequestTextTest {
     void everyKindOfRequestHasItsEtcdctlCommand() {
         Ttl ten = new Ttl.Seconds(10);
         assertThat(List.of(
-                                KeyRequests.read("/a"),
-                                KeyRequests.list("/a"),
-                                KeyRequests.subtree("/a"),
-                                KeyRequests.watch("/a"),
-                                KeyRequests.of(new Write.Create("/a", "-x", ten)),
-                                KeyRequests.of(new Write.CreateInOrder("/q", "x", Ttl.NONE)),
-                                KeyRequests.of(new Write.CreateDirectory("/d", Ttl.NONE)),
-                                KeyRequests.of(new Write.UpdateDirectory("/d", ten)),
-                                KeyRequests.of(new Write.Delete("/a")),
-                                KeyRequests.of(new Write.DeleteIf("/a", Condition.prevIndex(5))),
-                                KeyRequests.of(new Write.DeleteDirectory("/d")),
-                                KeyRequests.of(new Write.DeleteTree("/d")))
+                                KeyRequests.read(Key.of("/a")),
+                                KeyRequests.list(Key.of("/a")),
+                                KeyRequests.subtree(Key.of("/a")),
+                                KeyRequests.watch(Key.of("/a")),
+                                KeyRequests.of(new Write.Create(Key.of("/a"), Bytes.of("-x"), ten)),
+                                KeyRequests.of(new Write.CreateInOrder(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new Write.CreateDirectory(Key.of("/d"), Ttl.NONE)),
+                                KeyRequests.of(new Write.UpdateDirectory(Key.of("/d"), ten)),
+                                KeyRequests.of(new Write.Delete(Key.of("/a"))),
+                                KeyRequests.of(new Write.DeleteIf(Key.of("/a"), Condition.prevIndex(5))),
+                                KeyRequests.of(new Write.DeleteDirectory(Key.of("/d"))),
+                                KeyRequests.of(new Write.DeleteTree(Key.of("/d"))))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.substring(CTL.length())))
@@ -107,7 +117,7 @@ class RequestTextTest {
                         Optional.of(Path.of("/my ca.pem")),
                         Optional.of(Path.of("/c.pem")),
                         Optional.of(Path.of("/k.pem")))));
-        RawRequest request = KeyRequests.read("/a");
+        RawRequest request = KeyRequests.read(Key.of("/a"));
         assertThat(secured.curl(request)).endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
         assertThat(secured.httpie(request))
                 .startsWith("http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
@@ -137,7 +147,7 @@ class RequestTextTest {
 
     @Test
     void requestsOfTheV3ApiGoToItsGatewayAndHaveTheirOwnCommands() {
-        RawRequest read = KeyRequests.read(ApiVersion.V3, "/a");
+        RawRequest read = KeyRequests.read(ApiVersion.V3, Key.of("/a"));
         assertThat(TEXT.curl(read))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
                         + " application/json' -d '{\"key\":\"L2E=\"}'");
@@ -147,14 +157,14 @@ class RequestTextTest {
         String program = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
         assertThat(List.of(
                                 read,
-                                KeyRequests.readBelow(ApiVersion.V3, "/a"),
-                                KeyRequests.readBelow(ApiVersion.V3, "/"),
-                                KeyRequests.watch(ApiVersion.V3, "/a"),
-                                v3(new Write.Set("/\u2060a", "it's", Ttl.NONE)),
-                                v3(new Write.Set("/-a", "-x", Ttl.NONE)),
-                                v3(new Write.Delete("/a")),
-                                v3(new Write.DeleteIf("/a", Condition.prevIndex(5))),
-                                v3(new Write.Set("/a", "\uDCFF\n", Ttl.NONE)))
+                                KeyRequests.readBelow(ApiVersion.V3, Key.of("/a")),
+                                KeyRequests.readBelow(ApiVersion.V3, Key.ROOT),
+                                KeyRequests.watch(ApiVersion.V3, Key.of("/a")),
+                                v3(new Write.Set(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
+                                v3(new Write.Set(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
+                                v3(new Write.Delete(Key.of("/a"))),
+                                v3(new Write.DeleteIf(Key.of("/a"), Condition.prevIndex(5))),
+                                v3(new Write.Set(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.replace(program, "")))
@@ -168,11 +178,11 @@ class RequestTextTest {
                         "del /a",
                         "printf '%s\\n' 'mod(\"/a\") = \"5\"' '' 'del -- \"/a\"' '' 'get"
                                 + " --keys-only -- \"/a\"' '' | txn",
-                        "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\x0a\"' '' '' | txn");
-        assertThat(TEXT.etcdctl(v3(new Write.Set("/a", "1", ten))))
+                        "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\n\"' '' '' | txn");
+        assertThat(TEXT.etcdctl(v3(new Write.Set(Key.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(KeyRequests.of(ApiVersion.V3, new Write.CreateDirectory("/d", ten)))
+        assertThat(KeyRequests.of(ApiVersion.V3, new Write.CreateDirectory(Key.of("/d"), ten)))
                 .isEmpty();
     }
 
@@ -254,7 +264,7 @@ class RequestTextTest {
     }
 
     private static RawRequest set(String key, String value) {
-        return KeyRequests.of(new Write.Set(key, value, Ttl.NONE));
+        return KeyRequests.of(new Write.Set(Key.of(key), Bytes.of(value), Ttl.NONE));
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {

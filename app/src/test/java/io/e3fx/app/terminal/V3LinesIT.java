@@ -12,9 +12,11 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.RefusedException;
@@ -80,54 +82,60 @@ class V3LinesIT {
     @CsvSource({"OURS,CURL", "OURS,ETCDCTL", "ETCD,CURL", "ETCD,ETCDCTL"})
     void eachChangeIsDoneAsItIsWritten(Kind kind, Program program) throws Exception {
         start(kind);
-        for (String value : List.of("1", "-x 'y' \"z\" $HOME\n\\", "", "\0\uDCFF\uDC80\u00fc\ud83d\ude00")) {
-            run(program, new Write.Set("/a/b", value, Ttl.NONE));
-            assertThat(value("/a/b")).contains(value);
+        for (Bytes value : List.of(
+                Bytes.of("1"),
+                Bytes.of("-x 'y' \"z\" $HOME\n\\"),
+                Bytes.EMPTY,
+                Bytes.parse("\"\\x00\\xff\\x80\u00fc\ud83d\ude00\""))) {
+            run(program, new Write.Set(Key.of("/a/b"), value, Ttl.NONE));
+            assertThat(node("/a/b").flatMap(KeyNode::value)).contains(value);
         }
-        run(program, new Write.Set("/\u2060no slash", "1", Ttl.NONE));
-        assertThat(value("/\u2060no slash")).contains("1");
+        run(program, new Write.Set(Key.of("no slash"), Bytes.of("1"), Ttl.NONE));
+        assertThat(value("no slash")).contains("1");
 
-        run(program, new Write.Create("/a/b", "not new", Ttl.NONE));
-        run(program, new Write.Update("/a/none", "not there", Ttl.NONE));
+        run(program, new Write.Create(Key.of("/a/b"), Bytes.of("not new"), Ttl.NONE));
+        run(program, new Write.Update(Key.of("/a/none"), Bytes.of("not there"), Ttl.NONE));
         assertThat(value("/a/none")).isEmpty();
-        run(program, new Write.Create("/a/-c", "new", Ttl.NONE));
+        run(program, new Write.Create(Key.of("/a/-c"), Bytes.of("new"), Ttl.NONE));
         assertThat(value("/a/-c")).contains("new");
 
         KeyNode before = node("/a/-c").orElseThrow();
-        run(program, new Write.Set("/a/-c", "theirs", new Ttl.Seconds(100)));
+        run(program, new Write.Set(Key.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
-        run(program, KeyRequests.save(ApiVersion.V3, before, "mine").orElseThrow());
+        run(program, KeyRequests.save(ApiVersion.V3, before, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("theirs");
         KeyNode now = node("/a/-c").orElseThrow();
-        run(program, KeyRequests.save(ApiVersion.V3, now, "mine").orElseThrow());
+        run(program, KeyRequests.save(ApiVersion.V3, now, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("mine");
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
-        run(program, new Write.Refresh("/a/-c", new Ttl.Seconds(5000), Optional.empty()));
+        run(program, new Write.Refresh(Key.of("/a/-c"), new Ttl.Seconds(5000), Optional.empty()));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl).orElseThrow().toSeconds())
                 .isGreaterThan(4000);
 
-        run(program, new Write.DeleteIf("/a/-c", Condition.prevIndex(1)));
+        run(program, new Write.DeleteIf(Key.of("/a/-c"), Condition.prevIndex(1)));
         assertThat(value("/a/-c")).contains("mine");
-        run(program, new Write.Delete("/a/-c"));
+        run(program, new Write.Delete(Key.of("/a/-c")));
         assertThat(value("/a/-c")).isEmpty();
-        run(program, new Write.DeleteTree("/a"));
+        run(program, new Write.DeleteTree(Key.of("/a")));
         assertThat(value("/a/b")).isEmpty();
-        assertThat(value("/\u2060no slash")).contains("1");
+        assertThat(value("no slash")).contains("1");
     }
 
     @ParameterizedTest
     @EnumSource
     void whatIsReadIsAllThatIsThere(Kind kind) throws Exception {
         start(kind);
-        client.write(new Write.Set("/a/b", "one", Ttl.NONE));
-        client.write(new Write.Set("/ab", "two", Ttl.NONE));
-        client.write(new Write.Set("/\u2060c", "three", Ttl.NONE));
-        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, "/ab"))).isEqualTo("/ab\ntwo\n");
-        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, "/a")))
+        client.write(new Write.Set(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
+        client.write(new Write.Set(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
+        client.write(new Write.Set(Key.of("c"), Bytes.of("three"), Ttl.NONE));
+        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, Key.of("/ab"))))
+                .isEqualTo("/ab\ntwo\n");
+        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, Key.of("/a"))))
                 .isEqualTo("/a/b\none\n");
-        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, "/")))
+        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, Key.ROOT)))
                 .isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
-        assertThat(run(Program.CURL, KeyRequests.readBelow(ApiVersion.V3, "/"))).contains("\"count\":\"3\"");
+        assertThat(run(Program.CURL, KeyRequests.readBelow(ApiVersion.V3, Key.ROOT)))
+                .contains("\"count\":\"3\"");
     }
 
     /** The password comes from standard input, as from a terminal. */
@@ -141,9 +149,10 @@ class V3LinesIT {
         ask("auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
         ask("auth/enable", "{}");
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
-        run(program, new Write.Create("/a", "1", new Ttl.Seconds(100)));
+        run(program, new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
-        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, "/a"))).isEmpty();
+        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, Key.of("/a"))))
+                .isEmpty();
         client.close();
         client = new V3Client(
                 List.of(text.endpoint()),
@@ -158,8 +167,9 @@ class V3LinesIT {
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);
         try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system())) {
-            assertThat(session.keys().write(new Write.Set("/a", "1", Ttl.NONE))).isInstanceOf(WriteResult.Done.class);
-            client.write(new Write.Set("/a", "2", Ttl.NONE));
+            assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+                    .isInstanceOf(WriteResult.Done.class);
+            client.write(new Write.Set(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
             RawRequest write = sent.stream()
                     .map(LoggedRequest::request)
                     .filter(request -> request.path().equals("/v3/kv/txn"))
@@ -172,7 +182,7 @@ class V3LinesIT {
                 assertThat(session.run(request.request())).isInstanceOf(RunResult.Answered.class);
             }
         }
-        client.write(new Write.Set("/a", "2", Ttl.NONE));
+        client.write(new Write.Set(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
         for (LoggedRequest request : sent) {
             run(Program.CURL, request.request());
             run(Program.ETCDCTL, request.request());
@@ -208,12 +218,12 @@ class V3LinesIT {
     }
 
     private Optional<String> value(String path) throws Exception {
-        return node(path).flatMap(KeyNode::value);
+        return node(path).flatMap(KeyNode::value).map(Bytes::text);
     }
 
     private Optional<KeyNode> node(String path) throws Exception {
         try {
-            return Optional.of(client.list(path, new Listing() {
+            return Optional.of(client.list(Key.of(path), new Listing() {
                         @Override
                         public void begin() {}
 

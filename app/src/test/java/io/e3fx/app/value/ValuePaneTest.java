@@ -6,6 +6,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
@@ -37,7 +39,7 @@ class ValuePaneTest {
 
     private void show(FxRobot robot, String value, boolean isEditable) {
         robot.interact(() -> {
-            pane.show("/key", value);
+            pane.show(Key.of("/key"), Bytes.of(value));
             pane.setEditable(isEditable);
             pane.focus();
         });
@@ -64,10 +66,10 @@ class ValuePaneTest {
     void whatIsTypedIsTheValue(FxRobot robot) {
         show(robot, JSON, true);
         robot.write("x");
-        assertThat(pane.textProperty().get()).isEqualTo("x" + JSON);
+        assertThat(pane.valueProperty().get().text()).isEqualTo("x" + JSON);
         assertThat(isShown(robot, ".problem-bar")).isTrue();
         robot.push(KeyCode.SHORTCUT, KeyCode.Z);
-        assertThat(pane.textProperty().get()).isEqualTo(JSON);
+        assertThat(pane.valueProperty().get().text()).isEqualTo(JSON);
     }
 
     @Test
@@ -114,7 +116,7 @@ class ValuePaneTest {
             robot.lookup("#find-replacement").queryTextInputControl().setText("db-9");
         });
         robot.clickOn("#find-replace-all");
-        assertThat(pane.textProperty().get()).isEqualTo(JSON.replace("db-4", "db-9"));
+        assertThat(pane.valueProperty().get().text()).isEqualTo(JSON.replace("db-4", "db-9"));
     }
 
     @Test
@@ -123,7 +125,7 @@ class ValuePaneTest {
         robot.interact(pane::goToLine);
         robot.write("3:3").push(KeyCode.ENTER);
         robot.write("#");
-        assertThat(pane.textProperty().get()).contains("  #\"port\"");
+        assertThat(pane.valueProperty().get().text()).contains("  #\"port\"");
     }
 
     @Test
@@ -131,7 +133,7 @@ class ValuePaneTest {
         show(robot, "{\"a\":1}", false);
         robot.clickOn("#lay-out");
         assertThat(text(robot, ".problem-sentence")).contains("reading only");
-        assertThat(pane.textProperty().get()).isEqualTo("{\"a\":1}");
+        assertThat(pane.valueProperty().get().text()).isEqualTo("{\"a\":1}");
         robot.clickOn("#value-as-is");
         assertThat(isShown(robot, ".problem-bar")).isFalse();
     }

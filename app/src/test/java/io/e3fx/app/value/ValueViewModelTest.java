@@ -7,7 +7,8 @@ import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,23 +43,23 @@ class ValueViewModelTest {
 
     @Test
     void theFormatIsToldAndChecked() {
-        model.show("/a", "{\"a\": }");
+        model.show(Key.of("/a"), Bytes.of("{\"a\": }"));
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(state().check()).containsInstanceOf(FormatCheck.Invalid.class);
         assertThat(model.coloursProperty().get().count()).isPositive();
-        model.show("/a", "{\"a\": 1}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\": 1}"));
         settle();
         assertThat(state().check()).contains(new FormatCheck.Valid());
     }
 
     @Test
     void aFormatThatWasChosenHoldsForItsKey() {
-        model.show("/a", "a: 1");
+        model.show(Key.of("/a"), Bytes.of("a: 1"));
         model.choose(Optional.of(Format.YAML));
-        model.show("/b", "a: 1");
+        model.show(Key.of("/b"), Bytes.of("a: 1"));
         assertThat(state().chosen()).isEmpty();
-        model.show("/a", "a: 2");
+        model.show(Key.of("/a"), Bytes.of("a: 2"));
         assertThat(state().format()).isEqualTo(Format.YAML);
         model.choose(Optional.empty());
         assertThat(state().format()).isEqualTo(Format.PLAIN);
@@ -67,11 +68,11 @@ class ValueViewModelTest {
     @Test
     void layingOutWithoutADraftChangesOnlyWhatIsShown() {
         String value = "{\"a\":1}";
-        model.show("/a", value);
+        model.show(Key.of("/a"), Bytes.of(value));
         model.layOut();
         settle();
         assertThat(shown()).isEqualTo("{\n  \"a\": 1\n}");
-        assertThat(model.valueProperty().get()).isEqualTo(value);
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
         model.setEditable(true);
         assertThat(shown()).isEqualTo(value);
         assertThat(state().isEditable()).isTrue();
@@ -80,33 +81,33 @@ class ValueViewModelTest {
 
     @Test
     void layingADraftOutIsOneChangeThatCanBeUndone() {
-        model.show("/a", "{\"a\":1}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
         model.layOut();
         settle();
-        assertThat(model.valueProperty().get()).isEqualTo("{\n  \"a\": 1\n}");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\n  \"a\": 1\n}"));
         model.buffer().undo();
-        assertThat(model.valueProperty().get()).isEqualTo("{\"a\":1}");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":1}"));
     }
 
     @Test
     void whatIsTypedMeanwhileIsNotOverwritten() {
-        model.show("/a", "{\"a\":1}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
         model.layOut();
         model.buffer().replace(5, 6, "2");
         settle();
-        assertThat(model.valueProperty().get()).isEqualTo("{\"a\":2}");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":2}"));
     }
 
     @Test
     void aBrokenValueIsLeftAndTheReasonIsSaid() {
-        model.show("/a", "{\"a\":}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\":}"));
         model.layOut();
         settle();
         assertThat(shown()).isEqualTo("{\"a\":}");
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Broken.class);
-        model.show("/b", "x");
+        model.show(Key.of("/b"), Bytes.of("x"));
         assertThat(state().failure()).isEmpty();
     }
 
@@ -114,7 +115,7 @@ class ValueViewModelTest {
     void base64IsReadAsTextOrBytesAndCanNotBeTypedIntoSo() {
         byte[] bytes = "gr\u00fc\u00dfe".getBytes(StandardCharsets.UTF_8);
         String value = Base64.getEncoder().encodeToString(bytes);
-        model.show("/a", value);
+        model.show(Key.of("/a"), Bytes.of(value));
         model.setEditable(true);
         settle();
         assertThat(state().facts().isBase64()).isTrue();
@@ -131,7 +132,7 @@ class ValueViewModelTest {
         model.showAs(Display.DECODED_BYTES);
         settle();
         assertThat(shown()).startsWith("00000000  67 72 c3 bc");
-        assertThat(model.valueProperty().get()).isEqualTo(value);
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
         model.showAs(Display.AS_IS);
         assertThat(state().isEditable()).isTrue();
         assertThat(shown()).isEqualTo(value);
@@ -140,14 +141,14 @@ class ValueViewModelTest {
     @Test
     void aLargeValueIsLookedAtInTheBackgroundAndLateResultsAreDropped() {
         String large = "[" + "1,".repeat(ValueViewModel.LITTLE) + "1]";
-        model.show("/a", large);
+        model.show(Key.of("/a"), Bytes.of(large));
         assertThat(shown()).isEqualTo(large);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show("/b", "plain");
+        model.show(Key.of("/b"), Bytes.of("plain"));
         settle();
         assertThat(state().format()).isEqualTo(Format.PLAIN);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show("/a", large);
+        model.show(Key.of("/a"), Bytes.of(large));
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(model.coloursProperty().get().count()).isPositive();
@@ -155,10 +156,10 @@ class ValueViewModelTest {
 
     @Test
     void aValueThatChangesOnTheServerIsShownInTheSameWay() {
-        model.show("/a", "{\"a\":1}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.showAs(Display.BYTES);
         settle();
-        model.show("/a", "{\"a\":2}");
+        model.show(Key.of("/a"), Bytes.of("{\"a\":2}"));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).contains("32 7d");
@@ -167,15 +168,15 @@ class ValueViewModelTest {
     @Test
     void theChosenFormatsAreBounded() {
         for (int number = 0; number <= ValueChoices.MOST_KEYS; number++) {
-            context.choices().choose("/" + number, Optional.of(Format.XML));
+            context.choices().choose(Key.of("/" + number), Optional.of(Format.XML));
         }
-        assertThat(context.choices().format("/0")).isEmpty();
-        assertThat(context.choices().format("/1")).contains(Format.XML);
+        assertThat(context.choices().format(Key.of("/0"))).isEmpty();
+        assertThat(context.choices().format(Key.of("/1"))).contains(Format.XML);
     }
 
     @Test
     void bytesThatAreNoTextAreShownAsBytesAndTypedAsDigits() {
-        model.show("/a", "\uDCFF\0a");
+        model.show(Key.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).startsWith("00000000  ff 00 61 ").endsWith("..a\n");
@@ -183,18 +184,18 @@ class ValueViewModelTest {
         assertThat(shown()).isEqualTo("ff 00 61");
         assertThat(state().isEditable()).isTrue();
         model.buffer().change("ff 00 62 80");
-        assertThat(model.valueProperty().get()).isEqualTo("\uDCFF\0b\uDC80");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.buffer().change("ff 0");
         assertThat(model.brokenProperty().get()).isTrue();
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.NoBytes.class);
-        assertThat(model.valueProperty().get()).isEqualTo("\uDCFF\0b\uDC80");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.showAs(Display.BASE64);
         assertThat(shown()).isEqualTo("/wBigA==");
         assertThat(model.brokenProperty().get()).isFalse();
         model.setEditable(false);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        model.show("/b", "text");
+        model.show(Key.of("/b"), Bytes.of("text"));
         settle();
         assertThat(shown()).isEqualTo("text");
         assertThat(state().display()).isEqualTo(Display.AS_IS);
@@ -206,13 +207,13 @@ class ValueViewModelTest {
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
         }
-        String value = ByteText.of(packed.toByteArray());
-        model.show("/a", value);
+        Bytes value = Bytes.of(packed.toByteArray());
+        model.show(Key.of("/a"), value);
         settle();
         assertThat(state().display()).isEqualTo(Display.UNPACKED);
         assertThat(shown()).isEqualTo("{\"a\": 1}");
         assertThat(model.valueProperty().get()).isEqualTo(value);
-        model.show("/b", value.substring(0, 12));
+        model.show(Key.of("/b"), value.slice(0, 12));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Damaged.class);

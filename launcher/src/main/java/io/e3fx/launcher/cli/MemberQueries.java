@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.admin.MemberFaults;
@@ -130,7 +131,7 @@ final class MemberQueries {
     /** Absent where guests may not read. */
     private static Optional<Reply<Boolean>> root(V2Client member) throws InterruptedException {
         try {
-            return Optional.of(member.exists("/"));
+            return Optional.of(member.exists(Key.ROOT));
         } catch (EtcdException _) {
             return Optional.empty();
         }

@@ -2,8 +2,10 @@ package io.e3fx.launcher.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -201,10 +203,10 @@ public final class NodeCache {
         }
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {
             for (int i = 0; i < ROUNDS; i++) {
-                client.write(new Write.Set("/training", "value " + i, Ttl.NONE));
-                client.exists("/training");
+                client.write(new Write.Set(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
+                client.exists(Key.of("/training"));
             }
-            client.write(new Write.Delete("/training"));
+            client.write(new Write.Delete(Key.of("/training")));
         }
     }
 

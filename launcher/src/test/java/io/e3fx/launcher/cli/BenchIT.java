@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.cluster.MemberProcesses;
@@ -44,7 +45,7 @@ class BenchIT {
 
         assertThat(ran.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
         try (ClusterClient client = new V2Client(endpoints())) {
-            assertThat(client.exists("/e3fx-bench").value()).isFalse();
+            assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
         }
     }
 
@@ -54,7 +55,7 @@ class BenchIT {
 
         assertThat(ran.out()).containsPattern("txn +2 +[1-9]").containsPattern("watch +2 +[1-9]");
         try (ClusterClient client = new V3Client(endpoints(), ClientOptions.defaults())) {
-            assertThat(client.exists("/e3fx-bench").value()).isFalse();
+            assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
         }
     }
 

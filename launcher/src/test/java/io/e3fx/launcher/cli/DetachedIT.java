@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.v2.ReadOption;
@@ -171,8 +172,8 @@ class DetachedIT {
             return client.get("/kept", ReadOption.QUORUM)
                     .value()
                     .value()
-                    .orElse("")
-                    .equals("yes");
+                    .orElse(Bytes.of(""))
+                    .equals(Bytes.of("yes"));
         } catch (EtcdException e) {
             return false;
         }

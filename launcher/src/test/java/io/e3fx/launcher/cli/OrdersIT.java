@@ -5,6 +5,7 @@ import static io.e3fx.launcher.cluster.ClusterFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Member;
@@ -113,7 +114,7 @@ class OrdersIT {
         String leader = awaitLeader(others);
         awaitWritten(leader, "/isolate", "meanwhile");
         try (V2Client client = client(isolated)) {
-            assertThat(client.get("/isolate").value().value()).contains("before");
+            assertThat(client.get("/isolate").value().value()).contains(Bytes.of("before"));
             assertGivesUp(() -> client.get("/isolate", ReadOption.QUORUM));
             assertGivesUp(() -> client.set("/isolate", "lost"));
         }
@@ -287,7 +288,7 @@ class OrdersIT {
         try (V2Client client = client(member)) {
             await(key + " is read from " + member, PATIENCE, () -> {
                 try {
-                    return client.get(key).value().value().equals(Optional.of(value));
+                    return client.get(key).value().value().equals(Optional.of(Bytes.of(value)));
                 } catch (EtcdException e) {
                     return false;
                 }

@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -112,7 +113,7 @@ class UpIT {
         awaitGone(members);
         awaitLine(SERVING);
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
-            assertThat(client.get("/kept").value().value()).contains("yes");
+            assertThat(client.get("/kept").value().value()).contains(Bytes.of("yes"));
         }
     }
 
@@ -191,7 +192,7 @@ class UpIT {
 
         awaitLine(SERVING);
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
-            assertThat(client.get("/kept", ReadOption.QUORUM).value().value()).contains("yes");
+            assertThat(client.get("/kept", ReadOption.QUORUM).value().value()).contains(Bytes.of("yes"));
         }
     }
 

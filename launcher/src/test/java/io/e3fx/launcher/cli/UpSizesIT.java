@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
@@ -55,7 +56,7 @@ class UpSizesIT {
 
         up("-m", "1", "-p", base);
         try (V2Client client = client()) {
-            assertThat(client.get("/kept").value().value()).contains("yes");
+            assertThat(client.get("/kept").value().value()).contains(Bytes.of("yes"));
         }
         assertThat(run("ps", "demo").out()).as("its port is free again").contains(own);
         assertThat(clusterId()).isEqualTo(clusterId);

@@ -47,7 +47,7 @@ class WriteRuleTest {
 
     @Test
     void noWriteOfEitherApiIsSentOverAReadOnlyConnection() {
-        Write write = new Write.Set("/a", "1", Ttl.NONE);
+        Write write = new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         try (ClusterClient v2 = new V2Client(endpoints, READ_ONLY);
                 ClusterClient v3 = new V3Client(endpoints, READ_ONLY)) {
             for (ClusterClient client : List.of(v2, v2.via(endpoints.getFirst()), v3)) {

@@ -3,6 +3,7 @@ package io.e3fx.launcher.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
@@ -63,10 +64,12 @@ class PatroniIT {
     @Test
     void aPairKeepsItsLeaderWhenOursIsKilledAndFailsOverWhenItsOwnIs() throws Exception {
         withPair("etcd", scene -> {
-            assertThat(lease(scene.client()).value()).contains(scene.one().name());
+            assertThat(lease(scene.client()).value())
+                    .contains(Bytes.of(scene.one().name()));
             keepsItsLeaderWhileOursIsKilled(scene);
             failsOverWhenItsLeaderIsKilled(scene);
-            assertThat(lease(scene.client()).value()).contains(scene.two().name());
+            assertThat(lease(scene.client()).value())
+                    .contains(Bytes.of(scene.two().name()));
             takesTheOldLeaderBackAsAReplica(scene);
         });
     }

@@ -111,8 +111,9 @@ class GrowingClusterIT {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 KeyNode all =
                         client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
-                Map<Long, String> kept =
-                        all.nodes().stream().collect(Collectors.toMap(KeyNode::modifiedIndex, KeyNode::key));
+                Map<Long, String> kept = all.nodes().stream()
+                        .collect(Collectors.toMap(
+                                KeyNode::modifiedIndex, node -> node.key().toString()));
                 assertThat(kept).as(member.name()).containsAllEntriesOf(load.acknowledged);
             }
         }

@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -55,7 +56,7 @@ class KeptRunningIT {
             cluster.keepRunning();
             cluster.close();
 
-            assertThat(client.get("/kept").value().value()).contains("yes");
+            assertThat(client.get("/kept").value().value()).contains(Bytes.of("yes"));
             events.clear();
             cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
             cluster.awaitReady(PATIENCE);

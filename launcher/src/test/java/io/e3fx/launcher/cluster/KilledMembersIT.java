@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.ReadOption;
@@ -76,7 +77,7 @@ class KilledMembersIT {
                     for (String key : acknowledged) {
                         assertThat(client.get(key, ReadOption.QUORUM).value().value())
                                 .as(key)
-                                .contains(key);
+                                .contains(Bytes.of(key));
                     }
                 }
             }

@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.v2.Health;
@@ -268,7 +269,7 @@ class LocalClusterIT {
     private static void awaitValue(V2Client client, String key, String value) throws Exception {
         ClusterFixture.await(key, Duration.ofSeconds(20), () -> {
             try {
-                return client.get(key).value().value().orElse("").equals(value);
+                return client.get(key).value().value().orElse(Bytes.of("")).equals(Bytes.of(value));
             } catch (EtcdException e) {
                 return false;
             }

@@ -4,6 +4,7 @@ import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterRecord.Entry;
 import io.e3fx.launcher.cluster.ClusterRecord.Unfinished;
@@ -155,7 +156,7 @@ class MemberChangesIT {
 
     private String read(String member) throws Exception {
         try (V2Client client = client(member)) {
-            return client.get("/kept").value().value().orElse("");
+            return client.get("/kept").value().value().orElse(Bytes.of("")).text();
         }
     }
 

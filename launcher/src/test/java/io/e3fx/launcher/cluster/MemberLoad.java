@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -98,7 +99,7 @@ final class MemberLoad implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try (V2Client client = new V2Client(List.of(ship.endpoint()))) {
                 while (true) {
-                    Watch watch = Watch.subtree(DIRECTORY).from(next);
+                    Watch watch = Watch.subtree(Key.of(DIRECTORY)).from(next);
                     var event = client.poll(watch, Duration.ofSeconds(5)).value();
                     if (event.isPresent()) {
                         long index = event.get().node().modifiedIndex();
@@ -129,7 +130,7 @@ final class MemberLoad implements AutoCloseable {
 
     private void stream(Watcher watcher, ChangingCluster.Ship member) {
         try (V2Client client = new V2Client(List.of(member.endpoint()));
-                WatchStream stream = client.stream(Watch.subtree(DIRECTORY))) {
+                WatchStream stream = client.stream(Watch.subtree(Key.of(DIRECTORY)))) {
             watcher.fromIndex = stream.start().etcdIndex().orElseThrow() + 1;
             while (true) {
                 Optional<Event> event = stream.next();

@@ -3,6 +3,7 @@ package io.e3fx.launcher.etcdctl;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -152,7 +153,7 @@ final class Server implements AutoCloseable {
 
     /** The index of the last change. */
     long etcdIndex() throws EtcdException, InterruptedException {
-        return client.exists("/").etcdIndex().orElseThrow();
+        return client.exists(Key.ROOT).etcdIndex().orElseThrow();
     }
 
     /** Ends a member without warning: {@code 2} or {@code 3}. */

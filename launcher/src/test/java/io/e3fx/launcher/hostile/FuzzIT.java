@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
@@ -160,7 +161,7 @@ class FuzzIT {
         assertThat(client.health().value()).isEqualTo(Health.HEALTHY);
         client.set("/well", "yes");
         Reply<KeyNode> read = client.get("/well", ReadOption.QUORUM);
-        assertThat(read.value().value()).contains("yes");
+        assertThat(read.value().value()).contains(Bytes.of("yes"));
         assertThat(member.log(0)).doesNotContain("Exception", "\tat ", "ERROR", "WARN");
     }
 

@@ -34,13 +34,13 @@ public interface ClusterClient extends AutoCloseable {
      * @return the directory without its children, or the key, if it is one; error {@link ErrorCode#KEY_NOT_FOUND} when there
      *     is neither
      */
-    Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException;
+    Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException;
 
     /** Changes keys. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException;
 
     /** The changes of a key from this index on, oldest first, up to now. */
-    List<Event> changes(String key, long since) throws EtcdException, InterruptedException;
+    List<Event> changes(Key key, long since) throws EtcdException, InterruptedException;
 
     /**
      * Tells each change of a directory and of all below it. The caller closes the stream.
@@ -49,7 +49,7 @@ public interface ClusterClient extends AutoCloseable {
      * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED}, from here or from the stream, when that is too
      *     long ago
      */
-    WatchStream follow(String directory, long since) throws EtcdException, InterruptedException;
+    WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;
 
     /**
      * Waits for a member that has a majority of the cluster behind it. The reply's {@code etcdIndex} is as new as the
@@ -69,7 +69,7 @@ public interface ClusterClient extends AutoCloseable {
      * Whether there is such a key or directory. Asked for the directory that the connection shows, it is the cheapest way to
      * a member's indexes. The reply for a missing key may have no raft index and term.
      */
-    Reply<Boolean> exists(String key) throws EtcdException, InterruptedException;
+    Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException;
 
     /** The users and roles; ends with the client. */
     AccountAccess accounts();

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param prevIndex the modifiedIndex it must have; never 0, which the API takes for no condition
  * @param prevValue the value it must have; never empty, which the API refuses: compare the index instead
  */
-public record Condition(OptionalLong prevIndex, Optional<String> prevValue) {
+public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
 
     public Condition {
         if (prevIndex.isEmpty() && prevValue.isEmpty()) {
@@ -29,7 +29,7 @@ public record Condition(OptionalLong prevIndex, Optional<String> prevValue) {
     }
 
     /** The key has this value. */
-    public static Condition prevValue(String value) {
+    public static Condition prevValue(Bytes value) {
         return new Condition(OptionalLong.empty(), Optional.of(value));
     }
 }

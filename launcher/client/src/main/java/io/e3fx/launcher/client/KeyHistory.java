@@ -46,6 +46,6 @@ public interface KeyHistory {
      * @param maxRevisions how many of the cluster's newest revisions to search
      * @param sink receives each change on the calling thread
      */
-    Coverage past(String key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    Coverage past(Key key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException;
 }

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key or a directory as a member showed it. Immutable. Bytes of a key or value that are no UTF-8 arrive as U+FFFD;
- * what they were cannot be read through this API.
+ * A key or a directory as a member reported it. Immutable. The v2 API replaces bytes that are not valid UTF-8 by U+FFFD.
  *
- * @param key the whole path, beginning with a slash; the root is {@code /}
+ * @param key the key, or the name of the directory
  * @param value the value of a key; absent for directories and for the node of a removal
  * @param isDirectory whether it is a directory
  * @param expiration when the cluster removes it; absent when it stays
@@ -19,17 +18,19 @@ import java.util.Optional;
  * @param modifiedIndex the index of its last change; 0 for the root
  * @param createdIndex the index at which it was made; 0 for the root
  * @param lease the ID of its v3 lease; 0: none. A key with a lease expires even if its TTL was not read
+ * @param version how often the v3 key was written since it was created; 0: unknown
  */
 public record KeyNode(
-        String key,
-        Optional<String> value,
+        Key key,
+        Optional<Bytes> value,
         boolean isDirectory,
         Optional<Instant> expiration,
         Optional<Duration> ttl,
         List<KeyNode> nodes,
         long modifiedIndex,
         long createdIndex,
-        long lease) {
+        long lease,
+        long version) {
 
     public KeyNode {
         nodes = List.copyOf(nodes);
@@ -37,15 +38,15 @@ public record KeyNode(
 
     /** A node without a lease. */
     public KeyNode(
-            String key,
-            Optional<String> value,
+            Key key,
+            Optional<Bytes> value,
             boolean isDirectory,
             Optional<Instant> expiration,
             Optional<Duration> ttl,
             List<KeyNode> nodes,
             long modifiedIndex,
             long createdIndex) {
-        this(key, value, isDirectory, expiration, ttl, nodes, modifiedIndex, createdIndex, 0);
+        this(key, value, isDirectory, expiration, ttl, nodes, modifiedIndex, createdIndex, 0, 0);
     }
 
     /** Whether it has a lease or a TTL. */
@@ -61,15 +62,5 @@ public record KeyNode(
     /** What a write in the same cluster needs to give a key this node's lease or TTL. */
     public Ttl sameTtl() {
         return lease != 0 ? new Ttl.OnLease(lease) : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
-    }
-
-    /** The part of the key behind its last slash; empty for the root. */
-    public String name() {
-        return key.substring(key.lastIndexOf('/') + 1);
-    }
-
-    /** Whether listings leave it out: its name begins with an underscore. */
-    public boolean isHidden() {
-        return name().startsWith("_");
     }
 }

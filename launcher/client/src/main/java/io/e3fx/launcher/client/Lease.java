@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param keyCount how many keys have it
  * @param keys their paths in order, the first {@link #MOST_KEYS} of them
  */
-public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<String> keys) {
+public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
 
     /** The most keys that are named. */
     public static final int MOST_KEYS = 1000;

@@ -22,7 +22,7 @@ public interface LeaseAccess {
     Optional<Lease> read(long id) throws EtcdException, InterruptedException;
 
     /** The lease of a key; absent when the key has none or does not exist. */
-    Optional<Lease> ofKey(String key) throws EtcdException, InterruptedException;
+    Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException;
 
     /**
      * Grants a lease, without keys.

@@ -10,20 +10,20 @@ public record Permission(Keys keys, Access access) {
         READ_WRITE
     }
 
-    /** Which keys, by the names that other programs know; what is no text in them is written as {@link ByteText} does. */
+    /** Which keys. */
     public sealed interface Keys {
 
         /** One key. */
-        record Key(String name) implements Keys {}
+        record Key(Bytes name) implements Keys {}
 
         /** All keys with this prefix; with an empty one all keys. */
-        record Prefix(String start) implements Keys {}
+        record Prefix(Bytes start) implements Keys {}
 
         /**
          * The keys from one to another; only the v3 API has such permissions.
          *
          * @param end the first one behind them; empty: there is none
          */
-        record Range(String first, String end) implements Keys {}
+        record Range(Bytes first, Bytes end) implements Keys {}
     }
 }

@@ -12,5 +12,5 @@ public interface SubtreeListing {
      *
      * @return whether there is anything
      */
-    boolean listAll(String directory, Listing listing) throws EtcdException, InterruptedException;
+    boolean listAll(Key directory, Listing listing) throws EtcdException, InterruptedException;
 }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * @param waitIndex the first index that counts, in the past (the last 1000 events are kept) or the future; absent: from
  *     now on
  */
-public record Watch(String key, Scope scope, OptionalLong waitIndex) {
+public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
 
     /** How far a watch reaches. */
     public enum Scope {
@@ -27,12 +27,12 @@ public record Watch(String key, Scope scope, OptionalLong waitIndex) {
     }
 
     /** One key, from now on. */
-    public static Watch key(String key) {
+    public static Watch key(Key key) {
         return new Watch(key, Scope.KEY, OptionalLong.empty());
     }
 
     /** A directory with all below it, from now on. */
-    public static Watch subtree(String key) {
+    public static Watch subtree(Key key) {
         return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
     }
 

@@ -7,66 +7,66 @@ import java.util.OptionalLong;
 public sealed interface Write {
 
     /** The key that it is sent to. */
-    String key();
+    Key key();
 
     /** What the key shall hold; nothing where the request has no value. */
-    default String value() {
-        return "";
+    default Bytes value() {
+        return Bytes.EMPTY;
     }
 
     /** Makes or replaces a key, whatever was there; not a directory. */
-    record Set(String key, String value, Ttl ttl) implements Write {}
+    record Set(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /** Makes a key that must not exist yet. */
-    record Create(String key, String value, Ttl ttl) implements Write {}
+    record Create(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /** Changes a key that must exist. */
-    record Update(String key, String value, Ttl ttl) implements Write {}
+    record Update(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /** Changes a key for which the condition holds; without a time to live it becomes permanent. */
-    record Swap(String key, String value, Ttl ttl, Condition condition) implements Write {}
+    record Swap(Key key, Bytes value, Ttl ttl, Condition condition) implements Write {}
 
     /**
      * Makes a key in a directory, whose name is the cluster's next index.
      *
      * @param key the directory
      */
-    record CreateInOrder(String key, String value, Ttl ttl) implements Write {}
+    record CreateInOrder(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /**
      * Gives a key or directory a new time and leaves its value; watchers hear nothing.
      *
      * @param condition what must hold; directories take none
      */
-    record Refresh(String key, Ttl.Seconds ttl, Optional<Condition> condition) implements Write {}
+    record Refresh(Key key, Ttl.Seconds ttl, Optional<Condition> condition) implements Write {}
 
     /** Makes a directory that must not exist yet. */
-    record CreateDirectory(String key, Ttl ttl) implements Write {}
+    record CreateDirectory(Key key, Ttl ttl) implements Write {}
 
     /** Makes a directory, also in the place of a key. */
-    record SetDirectory(String key, Ttl ttl) implements Write {}
+    record SetDirectory(Key key, Ttl ttl) implements Write {}
 
     /** Gives a directory a time to live, or takes it away. */
-    record UpdateDirectory(String key, Ttl ttl) implements Write {}
+    record UpdateDirectory(Key key, Ttl ttl) implements Write {}
 
     /** Removes a key, whatever it is now. */
-    record Delete(String key) implements Write {}
+    record Delete(Key key) implements Write {}
 
     /** Removes a key for which the condition holds. */
-    record DeleteIf(String key, Condition condition) implements Write {}
+    record DeleteIf(Key key, Condition condition) implements Write {}
 
     /** Removes a directory that has nothing in it, hidden or not. */
-    record DeleteDirectory(String key) implements Write {}
+    record DeleteDirectory(Key key) implements Write {}
 
     /**
      * Removes a directory with all below it, hidden or not.
      *
      * @param maxRevision v3 only: nothing is deleted if any of the keys was created or modified after this revision
      */
-    record DeleteTree(String key, OptionalLong maxRevision) implements Write {
+    record DeleteTree(Key key, OptionalLong maxRevision) implements Write {
 
         /** Deletes whatever the directory contains. */
-        public DeleteTree(String key) {
+        public DeleteTree(Key key) {
             this(key, OptionalLong.empty());
         }
     }

@@ -19,8 +19,8 @@ class KeyNodeTest {
     @ValueSource(longs = {1, 0, -2})
     void aKeyThatIsAboutToExpireHasOneSecondLeft(@Nullable Long ttlSeconds) {
         KeyNode node = new KeyNode(
-                "/a",
-                Optional.of("v"),
+                Key.of("/a"),
+                Optional.of(Bytes.of("v")),
                 false,
                 Optional.of(Instant.EPOCH),
                 Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),

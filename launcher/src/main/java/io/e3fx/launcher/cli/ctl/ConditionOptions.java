@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.ctl;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +18,8 @@ final class ConditionOptions {
         }
         Optional<String> value = Optional.ofNullable(prevValue).filter(text -> !text.isEmpty());
         OptionalLong index = prevIndex > 0 ? OptionalLong.of(prevIndex) : OptionalLong.empty();
-        return value.isEmpty() && index.isEmpty() ? Optional.empty() : Optional.of(new Condition(index, value));
+        return value.isEmpty() && index.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Condition(index, value.map(Bytes::of)));
     }
 }

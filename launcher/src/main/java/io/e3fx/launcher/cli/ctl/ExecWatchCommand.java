@@ -82,8 +82,8 @@ final class ExecWatchCommand implements Callable<Integer> {
                     .putAll(Map.of(
                             "ETCD_WATCH_ACTION", event.action().wireName(),
                             "ETCD_WATCH_MODIFIED_INDEX", Long.toString(node.modifiedIndex()),
-                            "ETCD_WATCH_KEY", node.key(),
-                            "ETCD_WATCH_VALUE", node.value().orElse("")));
+                            "ETCD_WATCH_KEY", Output.key(node),
+                            "ETCD_WATCH_VALUE", Output.value(node)));
             Process process = ctl.console().start(builder);
             var _ = process.onExit().thenRun(places::release);
         } catch (IOException e) {
@@ -91,7 +91,7 @@ final class ExecWatchCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             // A zero byte in the value: no program can be given that.
             places.release();
-            ctl.console().err().println("Ignored " + node.key() + ": " + e.getMessage());
+            ctl.console().err().println("Ignored " + Output.key(node) + ": " + e.getMessage());
         }
     }
 }

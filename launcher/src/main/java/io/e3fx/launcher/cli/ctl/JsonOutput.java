@@ -34,7 +34,7 @@ final class JsonOutput {
             json.append(",\"dir\":true");
         }
         json.append(",\"value\":");
-        string(node.value().orElse(""), json);
+        string(Output.value(node), json);
         json.append(",\"nodes\":");
         if (node.nodes().isEmpty()) {
             json.append("null");

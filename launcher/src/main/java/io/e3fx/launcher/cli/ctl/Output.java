@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.ctl;
 
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Reply;
@@ -67,12 +68,12 @@ record Output(Console console, String format) {
         if (root.isDirectory()) {
             root.nodes().reversed().forEach(next::push);
         } else {
-            out.println(root.key());
+            out.println(key(root));
         }
         while (!next.isEmpty()) {
             KeyNode node = next.pop();
             boolean hasSlash = node.isDirectory() && slash == Slash.BEHIND_DIRECTORIES;
-            out.println(hasSlash ? node.key() + "/" : node.key());
+            out.println(hasSlash ? key(node) + "/" : key(node));
             node.nodes().reversed().forEach(next::push);
         }
         out.flush();
@@ -86,7 +87,12 @@ record Output(Console console, String format) {
 
     /** The key as etcdctl shows it: the root has none. */
     static String key(KeyNode node) {
-        return node.key().equals("/") ? "" : node.key();
+        return node.key().bytes().text();
+    }
+
+    /** The value; empty for a directory. */
+    static String value(KeyNode node) {
+        return node.value().map(Bytes::text).orElse("");
     }
 
     private void response(Reply<Event> reply) {
@@ -100,10 +106,7 @@ record Output(Console console, String format) {
 
     private void simple(Event event) {
         console.out()
-                .println(
-                        event.action() == Action.DELETE
-                                ? "PrevNode.Value: " + prevValue(event)
-                                : event.node().value().orElse(""));
+                .println(event.action() == Action.DELETE ? "PrevNode.Value: " + prevValue(event) : value(event.node()));
     }
 
     private void extended(Reply<Event> reply) {
@@ -121,13 +124,13 @@ record Output(Console console, String format) {
                 .append('\n');
         text.append("Index: ").append(reply.etcdIndex().orElse(0)).append('\n');
         if (event.action() != Action.DELETE) {
-            text.append('\n').append(node.value().orElse("")).append('\n');
+            text.append('\n').append(value(node)).append('\n');
         }
         console.out().print(text);
         console.out().flush();
     }
 
     private static String prevValue(Event event) {
-        return event.prevNode().flatMap(KeyNode::value).orElse("");
+        return event.prevNode().map(Output::value).orElse("");
     }
 }

@@ -68,10 +68,7 @@ final class WatchCommand implements Callable<Integer> {
     private void print(Reply<Event> reply) {
         if (options.isRecursive()) {
             Event event = reply.value();
-            ctl.console()
-                    .out()
-                    .println("[" + event.action().wireName() + "] "
-                            + event.node().key());
+            ctl.console().out().println("[" + event.action().wireName() + "] " + Output.key(event.node()));
         }
         ctl.output().changed(reply);
     }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.ctl;
 
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
 import picocli.CommandLine.Option;
 
@@ -26,7 +27,7 @@ final class WatchOptions {
         if (afterIndex < 0) {
             throw CtlException.arguments("an index is not negative: " + afterIndex);
         }
-        Watch watch = recursive ? Watch.subtree(key) : Watch.key(key);
+        Watch watch = recursive ? Watch.subtree(Key.of(key)) : Watch.key(Key.of(key));
         return afterIndex == 0 ? watch : watch.from(afterIndex + 1);
     }
 }

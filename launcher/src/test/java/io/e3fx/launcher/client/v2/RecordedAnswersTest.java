@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.JsonObject;
@@ -109,7 +110,7 @@ class RecordedAnswersTest {
     }
 
     private static JsonObject spelled(KeyNode node) {
-        JsonObject all = node.key().equals("/") ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key());
+        JsonObject all = node.key().equals(Key.ROOT) ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key());
         if (node.value().isPresent()) {
             all = all.with("value", node.value().get());
         }

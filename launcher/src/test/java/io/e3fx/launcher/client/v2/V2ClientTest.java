@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.e3fx.launcher.client.Attempt;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.OutcomeUnknownException;
@@ -40,8 +42,8 @@ class V2ClientTest {
     private static final String NODE = "{\"key\":\"/foo\",\"value\":\"bar\",\"modifiedIndex\":27,\"createdIndex\":20}";
     private static final String SET = "{\"action\":\"set\",\"node\":" + NODE + "}\n";
     private static final String GET = "{\"action\":\"get\",\"node\":" + NODE + "}\n";
-    private static final KeyNode FOO =
-            new KeyNode("/foo", Optional.of("bar"), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
+    private static final KeyNode FOO = new KeyNode(
+            Key.of("/foo"), Optional.of(Bytes.of("bar")), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
 
     @Test
     void aReplyCarriesTheIndexesTheClusterAndWhoAnswered() throws Exception {
@@ -87,7 +89,7 @@ class V2ClientTest {
                 V2Client client = client(broken.endpoint(), whole.endpoint())) {
             List<String> told = new ArrayList<>();
             long[] bytes = new long[1];
-            Reply<KeyNode> reply = client.list("/d", new Listing() {
+            Reply<KeyNode> reply = client.list(Key.of("/d"), new Listing() {
                 @Override
                 public void begin() {
                     told.clear();
@@ -95,7 +97,7 @@ class V2ClientTest {
 
                 @Override
                 public void child(KeyNode child) {
-                    told.add(child.key());
+                    told.add(child.key().toString());
                 }
 
                 @Override
@@ -139,14 +141,14 @@ class V2ClientTest {
             client.refresh("/k", new Ttl.Seconds(9));
             client.refresh("/k", new Ttl.Seconds(9), Condition.prevIndex(5));
             client.compareAndSwap("/k", "v", Condition.prevIndex(7), Ttl.NONE);
-            client.compareAndSwap("/k", "v", new Condition(OptionalLong.of(7), Optional.of("a b")), Ttl.NONE);
+            client.compareAndSwap("/k", "v", new Condition(OptionalLong.of(7), Optional.of(Bytes.of("a b"))), Ttl.NONE);
             client.createInOrder("/q", "v", Ttl.NONE);
             client.mkdir("/d", Ttl.NONE);
             client.updateDirectory("/d", new Ttl.Seconds(5));
             client.delete("/k");
             client.deleteDirectory("/d");
             client.deleteRecursively("/d");
-            client.compareAndDelete("/k", Condition.prevValue("é"));
+            client.compareAndDelete("/k", Condition.prevValue(Bytes.of("é")));
 
             assertThat(member.requests().stream().map(r -> r.line().replace(" HTTP/1.1", "") + " " + r.body()))
                     .containsExactly(
@@ -386,9 +388,9 @@ class V2ClientTest {
                     out.flush();
                 });
                 V2Client client = client(member.endpoint())) {
-            assertThat(client.exists("/known").value()).isTrue();
-            assertThat(client.exists("/other").value()).isFalse();
-            assertThat(client.exists("/known").raftTerm()).hasValue(4);
+            assertThat(client.exists(Key.of("/known")).value()).isTrue();
+            assertThat(client.exists(Key.of("/other")).value()).isFalse();
+            assertThat(client.exists(Key.of("/known")).raftTerm()).hasValue(4);
         }
     }
 

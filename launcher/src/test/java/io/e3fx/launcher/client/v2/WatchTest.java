@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
@@ -37,7 +38,8 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            Reply<Optional<Event>> reply = client.poll(Watch.subtree("/a b").from(9), LONG);
+            Reply<Optional<Event>> reply =
+                    client.poll(Watch.subtree(Key.of("/a b")).from(9), LONG);
 
             assertThat(reply.value()).map(e -> e.node().modifiedIndex()).contains(9L);
             assertThat(reply.etcdIndex()).hasValue(27);
@@ -53,7 +55,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            Reply<Optional<Event>> reply = client.poll(Watch.key("/a"), Duration.ofMillis(20));
+            Reply<Optional<Event>> reply = client.poll(Watch.key(Key.of("/a")), Duration.ofMillis(20));
 
             assertThat(reply.value()).isEmpty();
             assertThat(reply.etcdIndex()).hasValue(27);
@@ -68,7 +70,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.poll(Watch.key("/a"), LONG))
+            assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")), LONG))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("ended the watch");
         }
@@ -87,7 +89,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            Reply<Event> reply = client.await(Watch.key("/a"));
+            Reply<Event> reply = client.await(Watch.key(Key.of("/a")));
 
             assertThat(reply.value().node().modifiedIndex()).isEqualTo(28);
             assertThat(member.lines())
@@ -102,7 +104,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.await(Watch.key("/a")))
+            assertThatThrownBy(() -> client.await(Watch.key(Key.of("/a"))))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("ended the watch");
             assertThat(member.lines()).hasSize(5);
@@ -119,7 +121,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            FutureTask<Reply<Event>> waiting = new FutureTask<>(() -> client.await(Watch.key("/a")));
+            FutureTask<Reply<Event>> waiting = new FutureTask<>(() -> client.await(Watch.key(Key.of("/a"))));
             Thread thread = Thread.ofVirtual().start(waiting);
             begun.await();
             thread.interrupt();
@@ -136,7 +138,7 @@ class WatchTest {
                         "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\","
                                 + "\"cause\":\"the requested history has been cleared [9/1]\",\"index\":1009}\n");
                 V2Client client = client(member)) {
-            assertThatThrownBy(() -> client.poll(Watch.key("/a").from(1), LONG))
+            assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")).from(1), LONG))
                     .isInstanceOfSatisfying(
                             RefusedException.class,
                             e -> assertThat(e.error().is(ErrorCode.EVENT_INDEX_CLEARED))
@@ -155,7 +157,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member);
-                WatchStream stream = client.stream(Watch.subtree("/"))) {
+                WatchStream stream = client.stream(Watch.subtree(Key.ROOT))) {
             assertThat(stream.start().etcdIndex()).hasValue(27);
             assertThat(List.of(next(stream), next(stream), next(stream))).containsExactly(28L, 29L, 30L);
             assertThat(member.lines()).containsExactly("GET /v2/keys/?recursive=true&stream=true&wait=true");
@@ -172,7 +174,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            WatchStream stream = client.stream(Watch.key("/a"));
+            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
             assertThat(next(stream)).isEqualTo(28);
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread.ofVirtual().start(waiting);
@@ -193,7 +195,7 @@ class WatchTest {
             await(never);
         })) {
             V2Client client = client(member);
-            WatchStream stream = client.stream(Watch.key("/a"));
+            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread.ofVirtual().start(waiting);
 
@@ -212,7 +214,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            WatchStream stream = client.stream(Watch.key("/a"));
+            WatchStream stream = client.stream(Watch.key(Key.of("/a")));
             FutureTask<Optional<Event>> waiting = new FutureTask<>(stream::next);
             Thread thread = Thread.ofVirtual().start(waiting);
 
@@ -237,8 +239,8 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member);
-                WatchStream ended = client.stream(Watch.key("/ended"));
-                WatchStream broken = client.stream(Watch.key("/broken"))) {
+                WatchStream ended = client.stream(Watch.key(Key.of("/ended")));
+                WatchStream broken = client.stream(Watch.key(Key.of("/broken")))) {
             bothOpen.countDown();
             assertThat(ended.next()).isEmpty();
             assertThatThrownBy(broken::next).isInstanceOf(UnavailableException.class);
@@ -257,7 +259,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = new V2Client(List.of(member.endpoint()), limits);
-                WatchStream stream = client.stream(Watch.key("/a"))) {
+                WatchStream stream = client.stream(Watch.key(Key.of("/a")))) {
             assertThat(next(stream)).isEqualTo(28);
             assertThatThrownBy(stream::next)
                     .isInstanceOf(UnavailableException.class)

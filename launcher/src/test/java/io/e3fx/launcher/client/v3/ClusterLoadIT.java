@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
@@ -118,7 +120,7 @@ class ClusterLoadIT {
                         .ifPresent(found -> rangeEnds.add(found.group())));
         Children children = new Children(true);
         try (V3Client recorded = new V3Client(writer.endpoints(), options)) {
-            recorded.list("/windows", children);
+            recorded.list(Key.of("/windows"), children);
         }
         assertThat(children.values().stream().sorted().toList())
                 .isEqualTo(keys.stream().sorted().toList());
@@ -160,11 +162,11 @@ class ClusterLoadIT {
     @EnumSource
     void leasedPutsCostNoRequests(Kind kind) throws Exception {
         connect(kind);
-        try (WatchStream watch = client.follow("/leased", 0)) {
+        try (WatchStream watch = client.follow(Key.of("/leased"), 0)) {
             requests.set(0);
             for (int i = 0; i < 10; i++) {
                 long lease = KeyExpirations.grant(writer.calls(), 600);
-                writer.write(new Write.Set("/leased/" + i, "v", new Ttl.OnLease(lease)));
+                writer.write(new Write.Set(Key.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
                 KeyNode node = until(watch, "/leased/" + i).getLast().node();
                 assertThat(node.lease()).isEqualTo(lease);
                 assertThat(node.expiration()).isEmpty();
@@ -180,13 +182,13 @@ class ClusterLoadIT {
         List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
         put(keys);
         list("/queue", new Children(false));
-        try (WatchStream watch = client.follow("/queue", 0)) {
+        try (WatchStream watch = client.follow(Key.of("/queue"), 0)) {
             requests.set(0);
             for (String key : keys) {
-                writer.write(new Write.Delete(key));
+                writer.write(new Write.Delete(Key.of(key)));
                 assertThat(until(watch, key)).hasSize(1);
             }
-            assertThat(watch.next().orElseThrow().node().key()).isEqualTo("/queue/jobs");
+            assertThat(watch.next().orElseThrow().node().key()).isEqualTo(Key.of("/queue/jobs"));
             assertThat(requests).hasValueLessThanOrEqualTo(3);
         }
     }
@@ -199,9 +201,9 @@ class ClusterLoadIT {
         put(keys);
         list("/", new Children(false));
         list("/locks", new Children(false));
-        try (WatchStream watch = client.follow("/", 0)) {
+        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
             for (String key : keys) {
-                writer.write(new Write.Delete(key));
+                writer.write(new Write.Delete(Key.of(key)));
             }
             long last = set("/zz-last");
             requests.set(0);
@@ -276,11 +278,14 @@ class ClusterLoadIT {
     }
 
     private long set(String key) throws EtcdException, InterruptedException {
-        return writer.write(new Write.Set(key, "v", Ttl.NONE)).value().node().modifiedIndex();
+        return writer.write(new Write.Set(Key.of(key), Bytes.of("v"), Ttl.NONE))
+                .value()
+                .node()
+                .modifiedIndex();
     }
 
     private Children list(String directory, Children children) throws Exception {
-        client.list(directory, children);
+        client.list(Key.of(directory), children);
         return children;
     }
 
@@ -289,7 +294,7 @@ class ClusterLoadIT {
         List<Event> events = new ArrayList<>();
         do {
             events.add(watch.next().orElseThrow());
-        } while (!events.getLast().node().key().equals(key));
+        } while (!events.getLast().node().key().equals(Key.of(key)));
         return events;
     }
 
@@ -303,7 +308,10 @@ class ClusterLoadIT {
         }
 
         List<String> values() {
-            return nodes.stream().flatMap(node -> node.value().stream()).toList();
+            return nodes.stream()
+                    .flatMap(node -> node.value().stream())
+                    .map(Bytes::text)
+                    .toList();
         }
 
         @Override

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
@@ -99,14 +101,14 @@ class KeyHistoryIT {
     @Test
     void otherKeysAreNotTransferred() throws Exception {
         long first = set("/small/a", "1");
-        client.write(new Write.Delete("/small/a"));
+        client.write(new Write.Delete(Key.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
         long before = relay.responseBytes();
         Past directory = past(client, "/small", Scope.SUBTREE);
         assertThat(directory.changes).containsExactly("CREATE /small/a null>1", "DELETE /small/a 1>null");
         assertThat(directory.coverage.isExhaustive()).isTrue();
         assertThat(past(client, "/small/a", Scope.KEY)).isEqualTo(directory);
-        assertThat(client.changes("/small/a", first)).hasSize(2);
+        assertThat(client.changes(Key.of("/small/a"), first)).hasSize(2);
         assertThat(relay.responseBytes() - before).isLessThan(20_000);
     }
 
@@ -165,7 +167,7 @@ class KeyHistoryIT {
         long since = set("/elsewhere", "");
         set("/elsewhere", "");
         REQUESTS.clear();
-        assertThat(client.changes("/never", since)).isEmpty();
+        assertThat(client.changes(Key.of("/never"), since)).isEmpty();
         assertThat(watches()).isEmpty();
         assertThat(REQUESTS).hasSize(3);
     }
@@ -175,14 +177,14 @@ class KeyHistoryIT {
     void aCompactionEndsTheHistory() throws Exception {
         long first = set("/a/key", "1");
         set("/a/key", "2");
-        client.write(new Write.Delete("/a/key"));
+        client.write(new Write.Delete(Key.of("/a/key")));
         set("/a/key", "3");
         set("/ab", "no part of it");
         long compacted = set("/a/b/c", "4");
         assertThat(past(client, "/a/key", Scope.KEY).changes)
                 .containsExactly(
                         "CREATE /a/key null>1", "SET /a/key 1>2", "DELETE /a/key 2>null", "CREATE /a/key null>3");
-        client.write(new Write.DeleteTree("/a"));
+        client.write(new Write.DeleteTree(Key.of("/a")));
         assertThat(past(client, "/a/key", Scope.KEY).changes).hasSize(5).endsWith("DELETE /a/key 3>null");
 
         long newest = set("/a/key", "5");
@@ -196,7 +198,7 @@ class KeyHistoryIT {
         assertThat(past(client, "/a", Scope.SUBTREE, newest - compacted + 1).coverage)
                 .as("starting exactly at the compacted revision")
                 .isEqualTo(rest);
-        assertThatThrownBy(() -> client.changes("/a/b/c", first)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> client.changes(Key.of("/a/b/c"), first)).isInstanceOf(RefusedException.class);
     }
 
     @Test
@@ -205,8 +207,8 @@ class KeyHistoryIT {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         set("/app/other", "3");
-        client.write(new Write.Delete("/app/mine/b"));
-        client.write(new Write.Delete("/app/other"));
+        client.write(new Write.Delete(Key.of("/app/mine/b")));
+        client.write(new Write.Delete(Key.of("/app/other")));
         V3ClientIT.enableAuth(client);
         try (V3Client user = connect(ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
@@ -228,7 +230,7 @@ class KeyHistoryIT {
 
     private static Past past(V3Client reader, String key, Scope scope, long maxRevisions) throws Exception {
         List<String> changes = new ArrayList<>();
-        return new Past(reader.past(key, scope, maxRevisions, event -> changes.add(text(event))), changes);
+        return new Past(reader.past(Key.of(key), scope, maxRevisions, event -> changes.add(text(event))), changes);
     }
 
     private static String text(Event event) {
@@ -245,7 +247,10 @@ class KeyHistoryIT {
     }
 
     private static long set(String key, String value) throws Exception {
-        return client.write(new Write.Set(key, value, Ttl.NONE)).value().node().modifiedIndex();
+        return client.write(new Write.Set(Key.of(key), Bytes.of(value), Ttl.NONE))
+                .value()
+                .node()
+                .modifiedIndex();
     }
 
     private static void fill(String key, int revisions, String value) throws Exception {

@@ -3,9 +3,11 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.etcd.jetcd.api.KVGrpc;
@@ -45,7 +47,7 @@ class LeaseCleanupTest {
                 .start();
         try (V3Client client =
                 new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults())) {
-            assertThatThrownBy(() -> client.write(new Write.Set("/a", "v", new Ttl.Seconds(60))))
+            assertThatThrownBy(() -> client.write(new Write.Set(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining(message);
             assertThat(leases.isRevoked).isEqualTo(isRevoked);

@@ -3,11 +3,13 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
@@ -52,7 +54,7 @@ class MaintenanceIT {
             assertThat(full.bytes()).isGreaterThan(4_000_000);
 
             maintenance.compact(newest);
-            assertThat(client.past("/big", Watch.Scope.KEY, KeyHistory.DEFAULT_REVISIONS, _ -> {}))
+            assertThat(client.past(Key.of("/big"), Watch.Scope.KEY, KeyHistory.DEFAULT_REVISIONS, _ -> {}))
                     .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
             refused(() -> maintenance.compact(newest), ErrorCode.EVENT_INDEX_CLEARED);
             for (Endpoint member : members) {
@@ -124,7 +126,7 @@ class MaintenanceIT {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
             Endpoint member = V3ClientIT.endpoints(own).getFirst();
-            var _ = root.write(new Write.Set("/a", "1", Ttl.NONE));
+            var _ = root.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             try (V3Client readOnly = client(own, ClientOptions.defaults().withWriting(() -> false))) {
                 refused(() -> readOnly.maintenance().compact(2), ErrorCode.READ_ONLY);
                 refused(() -> readOnly.maintenance().defragment(member), ErrorCode.READ_ONLY);
@@ -142,7 +144,7 @@ class MaintenanceIT {
         long newest = 0;
         for (int version = 0; version < 10; version++) {
             String value = Integer.toString(version).repeat(500_000);
-            newest = client.write(new Write.Set("/big", value, Ttl.NONE))
+            newest = client.write(new Write.Set(Key.of("/big"), Bytes.of(value), Ttl.NONE))
                     .value()
                     .node()
                     .modifiedIndex();

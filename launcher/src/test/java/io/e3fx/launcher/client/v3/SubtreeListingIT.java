@@ -2,8 +2,10 @@ package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
@@ -30,40 +32,40 @@ class SubtreeListingIT {
             throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
-            assertThat(root.listAll("/", new Told())).isFalse();
+            assertThat(root.listAll(Key.ROOT, new Told())).isFalse();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
-            root.write(new Write.Set("/app/timed", "7", Ttl.of(Duration.ofSeconds(500))));
+            root.write(new Write.Set(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Told all = new Told();
-            assertThat(root.listAll("/", all)).isTrue();
+            assertThat(root.listAll(Key.ROOT, all)).isTrue();
             assertThat(all.names())
                     .containsExactly(
                             "/app/",
                             "/app/b-c",
                             "/app/b/",
-                            "/app/b/(b)\u2060",
+                            "/app/b own",
                             "/app/b/c/",
                             "/app/b/c/d",
                             "/app/mine/",
                             "/app/mine/a",
                             "/app/timed",
                             "/app2",
-                            "/\u2060bare");
+                            "bare");
             assertThat(all.nodes)
                     .allMatch(node -> node.isDirectory() || node.value().isPresent())
                     .filteredOn(node -> node.ttl().isPresent())
                     .extracting(KeyNode::key)
-                    .containsExactly("/app/timed");
+                    .containsExactly(Key.of("/app/timed"));
             Told below = new Told();
-            root.listAll("/app/b", below);
+            root.listAll(Key.of("/app/b"), below);
             assertThat(below.names()).containsExactly("/app/b/c/", "/app/b/c/d");
 
             V3ClientIT.enableAuth(root);
             Credentials anna = new Credentials("anna", "pass");
             try (V3Client user = client(own, ClientOptions.defaults().withCredentials(anna))) {
                 Told mine = new Told();
-                user.listAll("/", mine);
+                user.listAll(Key.ROOT, mine);
                 assertThat(mine.names()).containsExactly("/app/", "/app/mine/", "/app/mine/a");
             }
         }
@@ -86,7 +88,7 @@ class SubtreeListingIT {
                     super.child(child);
                 }
             };
-            client.listAll("/many", told);
+            client.listAll(Key.of("/many"), told);
             assertThat(told.names())
                     .isEqualTo(IntStream.range(0, 150)
                             .mapToObj("/many/%03d"::formatted)
@@ -120,13 +122,15 @@ class SubtreeListingIT {
 
         List<String> names() {
             return nodes.stream()
-                    .map(node -> node.isDirectory() ? node.key() + "/" : node.key())
+                    .map(node -> node.isDirectory()
+                            ? node.key() + "/"
+                            : node.key() + (node.key().isOwn() ? " own" : ""))
                     .toList();
         }
     }
 
     private static long set(V3Client client, String key, int value) throws Exception {
-        return client.write(new Write.Set(key, String.valueOf(value), Ttl.NONE))
+        return client.write(new Write.Set(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
                 .value()
                 .node()
                 .modifiedIndex();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Condition;
@@ -14,6 +15,7 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
@@ -102,16 +104,16 @@ class V3ClientIT {
             put(client, key, "v " + key);
         }
         Children root = list(client, "/");
-        assertThat(root.names()).contains("t/", "\u2060plain", "\u2060p/");
+        assertThat(root.names()).contains("/t/", "plain", "p/");
         Children top = list(client, "/t");
-        assertThat(top.names()).containsExactlyInAnyOrder("a/", "a-b", "∅\u2060/");
+        assertThat(top.names()).containsExactlyInAnyOrder("a/", "a-b", "\"\"/");
         Children inner = list(client, "/t/a");
-        assertThat(inner.names()).containsExactlyInAnyOrder("b", "c/", "(a)\u2060");
+        assertThat(inner.names()).containsExactlyInAnyOrder("b", "c/", "(a)");
         assertThat(inner.nodes)
-                .filteredOn(node -> node.name().startsWith("("))
+                .filteredOn(node -> node.key().isOwn())
                 .extracting(KeyNode::value)
-                .containsExactly(Optional.of("v /t/a"));
-        assertThat(list(client, "/t/a-b").itself.value()).contains("v /t/a-b");
+                .containsExactly(Optional.of(Bytes.of("v /t/a")));
+        assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
         assertThatThrownBy(() -> list(client, "/t/none"))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
@@ -130,8 +132,8 @@ class V3ClientIT {
         assertThat(list(client, "/e3w").names()).containsExactlyInAnyOrder("empty/", "full/");
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
-        client.write(new Write.DeleteDirectory("/e3w/empty"));
-        client.write(new Write.DeleteTree("/e3w/full"));
+        client.write(new Write.DeleteDirectory(Key.of("/e3w/empty")));
+        client.write(new Write.DeleteTree(Key.of("/e3w/full")));
         assertThat(list(client, "/").names()).doesNotContain("e3w/");
     }
 
@@ -171,26 +173,26 @@ class V3ClientIT {
         var _ = client.calls().ask(V3Method.TXN, many.build());
         put(client, "s:b/c", "2");
         put(client, "s", "3");
-        String directory = KeyNames.path("s", ':');
+        Key directory = Key.parse("s", ':');
         assertThat(list(client, "/").nodes)
                 .extracting(KeyNode::key)
                 .contains(directory)
-                .allMatch(path -> path.indexOf('/', 1) < 0);
+                .allMatch(path -> path.parent().isRoot());
         requests.set(0);
         Children found = list(client, directory);
         assertThat(requests.get()).isLessThanOrEqualTo(4);
         assertThat(found.nodes)
-                .extracting(node -> KeyNames.text(node.key()))
+                .extracting(node -> node.key().toString())
                 .containsExactlyInAnyOrder("s:a", "s:b/c", "s");
-        assertThat(list(client, directory + "/a").nodes).hasSize(120);
+        assertThat(list(client, directory.child("a")).nodes).hasSize(120);
         try (WatchStream watch = client.follow(directory, 0)) {
-            client.write(new Write.DeleteTree(directory + "/a"));
+            client.write(new Write.DeleteTree(directory.child("a")));
             put(client, "s:new", "4");
             List<String> told = new ArrayList<>();
-            while (!told.contains("CREATE " + directory + "/new")) {
+            while (!told.contains("CREATE " + directory + ":new")) {
                 told.add(told(watch));
             }
-            assertThat(told).hasSize(122).contains("DELETE " + directory + "/a/");
+            assertThat(told).hasSize(122).contains("DELETE " + directory + ":a/");
         }
         client.write(new Write.DeleteTree(directory));
         assertThat(list(client, "/").nodes).extracting(KeyNode::key).doesNotContain(directory);
@@ -200,35 +202,39 @@ class V3ClientIT {
     @EnumSource
     void writesCompareAndBytesStayBytes(Kind kind) throws Exception {
         V3Client client = connect(kind);
-        String binary = io.e3fx.launcher.client.ByteText.of(new byte[] {0, -1, 'a', -64, 10});
-        Event made = client.write(new Write.Create("/w/a", binary, Ttl.NONE)).value();
+        Bytes binary = Bytes.of(new byte[] {0, -1, 'a', -64, 10});
+        Event made =
+                client.write(new Write.Create(Key.of("/w/a"), binary, Ttl.NONE)).value();
         assertThat(made.action()).isEqualTo(Action.CREATE);
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
-        refused(client, new Write.Create("/w/a", "2", Ttl.NONE), ErrorCode.KEY_EXISTS);
+        refused(client, new Write.Create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE), ErrorCode.KEY_EXISTS);
         long index = made.node().modifiedIndex();
-        Event swapped = client.write(
-                        new Write.Swap("/w/a", "2", new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
+        Event swapped = client.write(new Write.Swap(
+                        Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
                 .value();
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        refused(client, new Write.Swap("/w/a", "3", Ttl.NONE, Condition.prevIndex(index)), ErrorCode.COMPARE_FAILED);
-        refused(client, new Write.DeleteIf("/w/a", Condition.prevIndex(index)), 101);
-        refused(client, new Write.Update("/w/none", "1", Ttl.NONE), ErrorCode.KEY_NOT_FOUND);
-        refused(client, new Write.DeleteDirectory("/w"), ErrorCode.DIRECTORY_NOT_EMPTY);
-        assertThat(client.changes("/w/a", index))
-                .extracting(event -> event.node().value().orElse(""))
-                .containsExactly(binary, "2");
-        long before = client.write(new Write.Create("/w/b", "1", Ttl.NONE))
+        refused(
+                client,
+                new Write.Swap(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Condition.prevIndex(index)),
+                ErrorCode.COMPARE_FAILED);
+        refused(client, new Write.DeleteIf(Key.of("/w/a"), Condition.prevIndex(index)), 101);
+        refused(client, new Write.Update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE), ErrorCode.KEY_NOT_FOUND);
+        refused(client, new Write.DeleteDirectory(Key.of("/w")), ErrorCode.DIRECTORY_NOT_EMPTY);
+        assertThat(client.changes(Key.of("/w/a"), index))
+                .extracting(event -> event.node().value().orElse(Bytes.of("")))
+                .containsExactly(binary, Bytes.of("2"));
+        long before = client.write(new Write.Create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
                 .value()
                 .node()
                 .modifiedIndex();
-        client.write(new Write.Delete("/w/b"));
-        assertThat(client.changes("/w/b", before))
+        client.write(new Write.Delete(Key.of("/w/b")));
+        assertThat(client.changes(Key.of("/w/b"), before))
                 .extracting(Event::action)
                 .as("of a key that came and went")
                 .containsExactly(Action.CREATE, Action.DELETE);
-        client.write(new Write.DeleteTree("/w"));
-        refused(client, new Write.Delete("/w/a"), ErrorCode.KEY_NOT_FOUND);
-        assertThat(client.changes("/w/a", swapped.node().modifiedIndex() + 1))
+        client.write(new Write.DeleteTree(Key.of("/w")));
+        refused(client, new Write.Delete(Key.of("/w/a")), ErrorCode.KEY_NOT_FOUND);
+        assertThat(client.changes(Key.of("/w/a"), swapped.node().modifiedIndex() + 1))
                 .extracting(Event::action)
                 .containsExactly(Action.DELETE);
     }
@@ -237,16 +243,16 @@ class V3ClientIT {
     @EnumSource
     void anEditLeavesAKeyItsLease(Kind kind) throws Exception {
         V3Client client = connect(kind);
-        Event made = client.write(new Write.Set("/lease/a", "1", new Ttl.Seconds(100)))
+        Event made = client.write(new Write.Set(Key.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)))
                 .value();
         client.write(new Write.Swap(
-                "/lease/a",
-                "2",
+                Key.of("/lease/a"),
+                Bytes.of("2"),
                 new Ttl.Unchanged(Optional.empty()),
                 Condition.prevIndex(made.node().modifiedIndex())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
-        client.write(new Write.Set("/lease/a", "3", Ttl.NONE));
+        client.write(new Write.Set(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
         assertThat(list(client, "/lease/a").itself.ttl()).isEmpty();
     }
 
@@ -257,21 +263,21 @@ class V3ClientIT {
         put(client, "/live/a", "1");
         list(client, "/");
         list(client, "/live");
-        try (WatchStream watch = client.follow("/", 0)) {
+        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
             put(client, "/live/a/b", "2");
             assertThat(told(watch)).isEqualTo("CREATE /live/a/");
             assertThat(told(watch)).isEqualTo("CREATE /live/a/b");
             put(client, "/live/a", "3");
-            assertThat(told(watch)).isEqualTo("SET /live/a/(a)\u2060");
-            client.write(new Write.Delete("/live/a/b"));
+            assertThat(told(watch)).isEqualTo("SET /live/a own");
+            client.write(new Write.Delete(Key.of("/live/a/b")));
             assertThat(told(watch)).isEqualTo("DELETE /live/a/b");
             assertThat(told(watch)).isEqualTo("DELETE /live/a/");
             assertThat(told(watch)).isEqualTo("SET /live/a");
-            client.write(new Write.Delete("/live/a"));
+            client.write(new Write.Delete(Key.of("/live/a")));
             assertThat(told(watch)).isEqualTo("DELETE /live/a");
             assertThat(told(watch)).isEqualTo("DELETE /live/");
         }
-        try (WatchStream again = client.follow("/live", 2)) {
+        try (WatchStream again = client.follow(Key.of("/live"), 2)) {
             assertThat(told(again)).startsWith("CREATE /live");
         }
     }
@@ -284,7 +290,7 @@ class V3ClientIT {
         List<MemberStats.Role> roles = new ArrayList<>();
         for (Endpoint endpoint : endpoints(kind)) {
             roles.add(client.via(endpoint).stats().value().role());
-            assertThat(client.via(endpoint).exists("/").etcdIndex()).isPresent();
+            assertThat(client.via(endpoint).exists(Key.ROOT).etcdIndex()).isPresent();
         }
         assertThat(roles)
                 .containsExactlyInAnyOrder(
@@ -304,23 +310,26 @@ class V3ClientIT {
             enableAuth(root);
             V3Client user =
                     connect(endpoints, ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")));
-            assertThat(user.exists("/").value()).isTrue();
+            assertThat(user.exists(Key.ROOT).value()).isTrue();
             assertThat(list(user, "/").names()).containsExactly("app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
-            try (WatchStream watch = user.follow("/", 0)) {
-                user.write(new Write.Set("/app/mine/b", "2", Ttl.NONE));
+            try (WatchStream watch = user.follow(Key.ROOT, 0)) {
+                user.write(new Write.Set(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
                 assertThat(told(watch)).isEqualTo("CREATE /app/mine/b");
             }
-            refused(user, new Write.Set("/zzz", "2", Ttl.NONE), ErrorCode.UNAUTHORIZED);
-            user.write(new Write.Delete("/app/mine/a"));
-            user.write(new Write.Delete("/app/mine/b"));
-            user.write(new Write.DeleteDirectory("/app/mine"));
+            refused(user, new Write.Set(Key.of("/zzz"), Bytes.of("2"), Ttl.NONE), ErrorCode.UNAUTHORIZED);
+            user.write(new Write.Delete(Key.of("/app/mine/a")));
+            user.write(new Write.Delete(Key.of("/app/mine/b")));
+            user.write(new Write.DeleteDirectory(Key.of("/app/mine")));
 
-            long revision = user.write(new Write.Set("/app/mine/c", "3", Ttl.NONE))
+            long revision = user.write(new Write.Set(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
                     .etcdIndex()
                     .orElseThrow();
-            refused(user, new Write.DeleteTree("/app/mine", OptionalLong.of(revision - 1)), ErrorCode.COMPARE_FAILED);
-            user.write(new Write.DeleteTree("/app/mine", OptionalLong.of(revision)));
+            refused(
+                    user,
+                    new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision - 1)),
+                    ErrorCode.COMPARE_FAILED);
+            user.write(new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
         }
     }
@@ -403,15 +412,15 @@ class V3ClientIT {
         List<String> requests = new ArrayList<>();
         V3Client client = recording(kind, requests);
         List<KeyNode> children = withValues(client, "/large");
-        try (WatchStream watch = client.follow("/large", 0)) {
-            writer.write(new Write.DeleteTree("/large"));
+        try (WatchStream watch = client.follow(Key.of("/large"), 0)) {
+            writer.write(new Write.DeleteTree(Key.of("/large")));
             for (KeyNode child :
                     children.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
         List<Event> history = new ArrayList<>();
-        client.past("/large", Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
+        client.past(Key.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
         assertThat(history).hasSize(2 * count);
         assertThat(requests)
                 .filteredOn(body -> body.contains("create_request"))
@@ -436,7 +445,7 @@ class V3ClientIT {
     private static List<KeyNode> withValues(V3Client client, String directory) throws Exception {
         Children children = new Children();
         children.wantsValues = true;
-        client.list(directory, children);
+        client.list(Key.of(directory), children);
         return children.nodes;
     }
 
@@ -473,7 +482,8 @@ class V3ClientIT {
 
     private static String told(WatchStream watch) throws Exception {
         Event event = watch.next().orElseThrow();
-        return event.action() + " " + event.node().key() + (event.node().isDirectory() ? "/" : "");
+        return event.action() + " " + event.node().key()
+                + (event.node().isDirectory() ? "/" : event.node().key().isOwn() ? " own" : "");
     }
 
     private V3Client connect(Kind kind) {
@@ -501,6 +511,10 @@ class V3ClientIT {
     }
 
     private static Children list(V3Client client, String directory) throws Exception {
+        return list(client, Key.of(directory));
+    }
+
+    private static Children list(V3Client client, Key directory) throws Exception {
         Children children = new Children();
         children.itself = client.list(directory, children).value();
         return children;
@@ -514,7 +528,7 @@ class V3ClientIT {
 
         List<String> names() {
             return nodes.stream()
-                    .map(node -> node.name() + (node.isDirectory() ? "/" : ""))
+                    .map(node -> node.key().label() + (node.isDirectory() ? "/" : ""))
                     .toList();
         }
 

@@ -3,11 +3,13 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.RefusedException;
@@ -38,25 +40,25 @@ class V3LeaseAccessIT {
             LeaseAccess leases = client.leases();
             assertThat(leases.ids()).isEmpty();
             long empty = leases.grant(Duration.ofSeconds(300));
-            client.write(new Write.Set("/s/a", "1", new Ttl.Seconds(100)));
-            client.write(new Write.Set("/forever", "1", Ttl.NONE));
-            Lease timed = leases.ofKey("/s/a").orElseThrow();
-            assertThat(timed.keys()).containsExactly("/s/a");
+            client.write(new Write.Set(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            client.write(new Write.Set(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
+            Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
+            assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
             assertThat(timed.granted()).isEqualTo(Duration.ofSeconds(100));
             assertThat(Duration.between(Instant.now(), timed.expiration()))
                     .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
             assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
             assertThat(leases.read(empty).orElseThrow().keys()).isEmpty();
-            assertThat(leases.ofKey("/forever")).isEmpty();
-            assertThat(leases.ofKey("/none")).isEmpty();
+            assertThat(leases.ofKey(Key.of("/forever"))).isEmpty();
+            assertThat(leases.ofKey(Key.of("/none"))).isEmpty();
             assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
 
-            try (WatchStream watch = client.follow("/", 0)) {
+            try (WatchStream watch = client.follow(Key.ROOT, 0)) {
                 leases.revoke(timed.id());
                 Event gone = watch.next().orElseThrow();
                 assertThat(gone.action().isRemoval()).isTrue();
-                assertThat(gone.node().key()).isEqualTo("/s/a");
+                assertThat(gone.node().key()).isEqualTo(Key.of("/s/a"));
             }
             assertThat(leases.read(timed.id())).isEmpty();
             assertThat(leases.renew(timed.id())).isZero();
@@ -87,14 +89,17 @@ class V3LeaseAccessIT {
     void theKeysOfALeaseAreToldToWhoMayReadThem(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
-            root.write(new Write.Set("/app/mine/a", "1", new Ttl.Seconds(100)));
-            root.write(new Write.Set("/zzz", "1", new Ttl.Seconds(100)));
-            long others = root.leases().ofKey("/zzz").orElseThrow().id();
+            root.write(new Write.Set(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            root.write(new Write.Set(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
+            long others = root.leases().ofKey(Key.of("/zzz")).orElseThrow().id();
             V3ClientIT.enableAuth(root);
             Credentials anna = new Credentials("anna", "pass");
             try (V3Client user = client(own, ClientOptions.defaults().withCredentials(anna))) {
-                assertThat(user.leases().ofKey("/app/mine/a").orElseThrow().keys())
-                        .containsExactly("/app/mine/a");
+                assertThat(user.leases()
+                                .ofKey(Key.of("/app/mine/a"))
+                                .orElseThrow()
+                                .keys())
+                        .containsExactly(Key.of("/app/mine/a"));
                 if (kind == V3ClientIT.Kind.OURS) {
                     // etcd 3.4.23 still told them to everybody.
                     refused(ErrorCode.UNAUTHORIZED, () -> user.leases().read(others));

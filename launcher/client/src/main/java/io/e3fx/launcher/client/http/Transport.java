@@ -83,7 +83,7 @@ public final class Transport implements AutoCloseable {
     }
 
     /** A directory that the user may read. */
-    String directory() {
+    public String directory() {
         return options.cluster().map(ClusterIdentity::directory).orElse("/");
     }
 

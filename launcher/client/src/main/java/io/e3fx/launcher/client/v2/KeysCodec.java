@@ -1,7 +1,9 @@
 package io.e3fx.launcher.client.v2;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.http.JsonBody;
 import io.e3fx.launcher.client.http.MalformedException;
@@ -160,7 +162,8 @@ public final class KeysCodec {
         }
 
         KeyNode build() {
-            return new KeyNode(key, value, directory, expiration, ttl, nodes, modifiedIndex, createdIndex);
+            return new KeyNode(
+                    Key.of(key), value.map(Bytes::of), directory, expiration, ttl, nodes, modifiedIndex, createdIndex);
         }
     }
 }

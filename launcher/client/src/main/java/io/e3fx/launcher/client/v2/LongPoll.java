@@ -79,7 +79,9 @@ record LongPoll(Failover failover) {
 
     /** The request of a watch, for one event. */
     static Request request(Watch watch) {
-        Request request = Request.ofDirectory(Request.Method.GET, watch.key()).query("wait", "true");
+        Request request = Request.ofDirectory(
+                        Request.Method.GET, watch.key().bytes().text())
+                .query("wait", "true");
         if (watch.scope() == Watch.Scope.SUBTREE) {
             request = request.query("recursive", "true");
         }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.client.v2;
 import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Permission;
@@ -66,14 +67,14 @@ final class V2AccountAccess implements AccountAccess {
 
     private static Keys keys(String pattern) {
         return pattern.endsWith(ALL_THAT_BEGIN_SO)
-                ? new Keys.Prefix(pattern.substring(0, pattern.length() - 1))
-                : new Keys.Key(pattern);
+                ? new Keys.Prefix(Bytes.of(pattern.substring(0, pattern.length() - 1)))
+                : new Keys.Key(Bytes.of(pattern));
     }
 
     private static String pattern(Keys keys) {
         return switch (keys) {
-            case Keys.Key(String name) -> name;
-            case Keys.Prefix(String start) -> start + ALL_THAT_BEGIN_SO;
+            case Keys.Key(Bytes name) -> name.text();
+            case Keys.Prefix(Bytes start) -> start.text() + ALL_THAT_BEGIN_SO;
             case Keys.Range _ -> throw new IllegalArgumentException("the v2 API knows no ranges: " + keys);
         };
     }

@@ -7,12 +7,15 @@ import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
@@ -34,6 +37,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * A client of etcd's v2 API.
@@ -45,6 +50,13 @@ public final class V2Client implements ClusterClient {
 
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
+
+    private static final EtcdError NOT_TEXT = new EtcdError(
+            400,
+            OptionalInt.empty(),
+            "the v2 API cannot store binary keys or values",
+            Optional.empty(),
+            OptionalLong.empty());
 
     private final Transport transport;
     private final Failover failover;
@@ -118,19 +130,20 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException {
-        return failover.ask(Request.ofDirectory(Request.Method.GET, directory), answer -> {
+    public Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        return failover.ask(Request.ofDirectory(Request.Method.GET, asked(directory)), answer -> {
             listing.begin();
             return answer.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
         });
     }
 
     @Override
-    public Reply<Boolean> exists(String key) throws EtcdException, InterruptedException {
-        return failover.ask(Request.ofDirectory(Request.Method.HEAD, key), status -> status == NOT_FOUND, answer -> {
-            answer.text();
-            return answer.isSuccess();
-        });
+    public Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException {
+        return failover.ask(
+                Request.ofDirectory(Request.Method.HEAD, asked(key)), status -> status == NOT_FOUND, answer -> {
+                    answer.text();
+                    return answer.isSuccess();
+                });
     }
 
     /** Creates or replaces a key that lives for ever. */
@@ -249,31 +262,36 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<Event> write(Write write) throws EtcdException, InterruptedException {
+        if (!write.key().bytes().isText() || !write.value().isText()) {
+            throw new RefusedException(NOT_TEXT, endpoints().getFirst());
+        }
+        String key = write.key().bytes().text();
+        String value = write.value().text();
         return switch (write) {
-            case Write.Set w -> set(w.key(), w.value(), w.ttl());
-            case Write.Create w -> create(w.key(), w.value(), w.ttl());
-            case Write.Update w -> update(w.key(), w.value(), w.ttl());
-            case Write.Swap w -> compareAndSwap(w.key(), w.value(), w.condition(), w.ttl());
-            case Write.CreateInOrder w -> createInOrder(w.key(), w.value(), w.ttl());
+            case Write.Set w -> set(key, value, w.ttl());
+            case Write.Create w -> create(key, value, w.ttl());
+            case Write.Update w -> update(key, value, w.ttl());
+            case Write.Swap w -> compareAndSwap(key, value, w.condition(), w.ttl());
+            case Write.CreateInOrder w -> createInOrder(key, value, w.ttl());
             case Write.Refresh w
             when w.condition().isPresent() ->
-                refresh(w.key(), w.ttl(), w.condition().get());
-            case Write.Refresh w -> refresh(w.key(), w.ttl());
-            case Write.CreateDirectory w -> mkdir(w.key(), w.ttl());
-            case Write.SetDirectory w -> setDirectory(w.key(), w.ttl());
-            case Write.UpdateDirectory w -> updateDirectory(w.key(), w.ttl());
-            case Write.Delete w -> delete(w.key());
-            case Write.DeleteIf w -> compareAndDelete(w.key(), w.condition());
-            case Write.DeleteDirectory w -> deleteDirectory(w.key());
+                refresh(key, w.ttl(), w.condition().get());
+            case Write.Refresh w -> refresh(key, w.ttl());
+            case Write.CreateDirectory w -> mkdir(key, w.ttl());
+            case Write.SetDirectory w -> setDirectory(key, w.ttl());
+            case Write.UpdateDirectory w -> updateDirectory(key, w.ttl());
+            case Write.Delete _ -> delete(key);
+            case Write.DeleteIf w -> compareAndDelete(key, w.condition());
+            case Write.DeleteDirectory _ -> deleteDirectory(key);
             case Write.DeleteTree w
             when w.maxRevision().isPresent() ->
                 throw new IllegalArgumentException("the v2 API cannot compare a directory");
-            case Write.DeleteTree w -> deleteRecursively(w.key());
+            case Write.DeleteTree _ -> deleteRecursively(key);
         };
     }
 
     @Override
-    public List<Event> changes(String key, long since) throws EtcdException, InterruptedException {
+    public List<Event> changes(Key key, long since) throws EtcdException, InterruptedException {
         Reply<Boolean> newest = confirm();
         List<Event> events = new ArrayList<>();
         PastEvents.tell(
@@ -285,8 +303,8 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public WatchStream follow(String directory, long since) throws EtcdException, InterruptedException {
-        WatchStream stream = stream(Watch.subtree(directory));
+    public WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException {
+        WatchStream stream = stream(Watch.subtree(Key.of(asked(directory))));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }
 
@@ -400,6 +418,12 @@ public final class V2Client implements ClusterClient {
         return failover.ask(request, answer -> answer.json(KeysCodec::event));
     }
 
+    /** A role for {@code /app/*} permits listing and watching {@code /app/}, but not {@code /app}. */
+    private String asked(Key key) {
+        String prefix = key.prefix().text();
+        return prefix.equals(transport.directory()) ? prefix : key.bytes().text();
+    }
+
     private static Request directory(String key) {
         return Request.ofKey(Request.Method.PUT, key).query("dir", "true");
     }
@@ -411,7 +435,7 @@ public final class V2Client implements ClusterClient {
                     "prevIndex", Long.toString(condition.prevIndex().getAsLong()));
         }
         return condition.prevValue().isPresent()
-                ? request.query("prevValue", condition.prevValue().get())
+                ? request.query("prevValue", condition.prevValue().get().text())
                 : request;
     }
 

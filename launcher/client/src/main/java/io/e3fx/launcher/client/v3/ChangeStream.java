@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.EndpointRotation;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
@@ -46,7 +47,7 @@ final class ChangeStream implements WatchStream {
     private static final long MAX_HELD_BYTES = 4 << 20;
 
     private final V3Calls calls;
-    private final Set<String> directories;
+    private final Set<Key> directories;
     private final V3Calls.Opened<WatchResponse> opened;
     private final Reply<Watch> start;
     private final Deque<Event> ready = new ArrayDeque<>();
@@ -66,7 +67,7 @@ final class ChangeStream implements WatchStream {
      * @param calls to the member that is watched
      * @param directories that are shown somewhere; those that come and go are noted
      */
-    ChangeStream(V3Calls calls, Set<String> directories, V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
+    ChangeStream(V3Calls calls, Set<Key> directories, V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
         this.calls = calls;
         this.directories = directories;
         this.opened = opened;
@@ -207,7 +208,7 @@ final class ChangeStream implements WatchStream {
         heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {
             revision = Math.max(revision, event.getKv().getModRevision());
-            String path = calls.path(event.getKv().getKey());
+            Key path = calls.path(event.getKv().getKey());
             if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
                 emptied.deleted(path);
             } else {
@@ -217,13 +218,13 @@ final class ChangeStream implements WatchStream {
             if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
                 continue;
             }
-            ready.add(Pairs.event(isShownAsDirectory ? KeyNames.own(path) : path, event, Optional.empty()));
+            ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event, Optional.empty()));
         }
     }
 
-    private void noteDirectories(String path, long createRevision) {
-        String directory = KeyNames.directory(path);
-        if (!directory.equals(KeyNames.ROOT) && !directories.contains(directory)) {
+    private void noteDirectories(Key path, long createRevision) {
+        Key directory = path.parent();
+        if (!directory.isRoot() && !directories.contains(directory)) {
             noteDirectories(directory, createRevision);
             directories.add(directory);
             ready.add(new Event(Action.CREATE, Pairs.directory(directory, createRevision), Optional.empty()));

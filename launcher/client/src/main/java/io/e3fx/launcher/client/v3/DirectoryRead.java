@@ -2,6 +2,7 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.messages.KeyValue;
@@ -44,7 +45,7 @@ final class DirectoryRead {
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
-    private final Set<String> directories;
+    private final Set<Key> directories;
 
     /** Keys that may be directories, too: the keys so far do not tell. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
@@ -62,7 +63,7 @@ final class DirectoryRead {
      *
      * @param directories told which child directories there are
      */
-    DirectoryRead(V3Calls calls, Listing listing, Set<String> directories, long revision) {
+    DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
         this.calls = calls;
         this.reader = new RangeReader(calls, revision);
         this.leases = new KeyExpirations(calls);
@@ -172,7 +173,7 @@ final class DirectoryRead {
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             undecided.pop();
         }
-        String path = calls.path(name);
+        Key path = calls.path(name);
         directories.add(path);
         count++;
         listing.child(Pairs.directory(path, 0));

@@ -3,6 +3,7 @@ package io.e3fx.launcher.client.v3;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -23,24 +24,22 @@ import java.util.function.Function;
 final class EmptyDirectories {
 
     private final V3Calls calls;
-    private final Set<String> shown;
+    private final Set<Key> shown;
 
     /** Lower bounds: a count may already reflect deletes that the watch has yet to deliver. */
-    private final Map<String, Long> minKeys = new HashMap<>();
+    private final Map<Key, Long> minKeys = new HashMap<>();
 
     /** Subdirectories come before their parents. */
-    private final Set<String> candidates = new TreeSet<>(Comparator.reverseOrder());
+    private final Set<Key> candidates = new TreeSet<>(Comparator.reverseOrder());
 
-    EmptyDirectories(V3Calls calls, Set<String> shown) {
+    EmptyDirectories(V3Calls calls, Set<Key> shown) {
         this.calls = calls;
         this.shown = shown;
     }
 
     /** Records the delete of a key. Sends no request. */
-    void deleted(String path) {
-        for (String directory = KeyNames.directory(path);
-                !directory.equals(KeyNames.ROOT);
-                directory = KeyNames.directory(directory)) {
+    void deleted(Key path) {
+        for (Key directory = path.parent(); !directory.isRoot(); directory = directory.parent()) {
             long left = minKeys.getOrDefault(directory, 0L) - 1;
             if (left > 0) {
                 minKeys.put(directory, left);
@@ -63,10 +62,10 @@ final class EmptyDirectories {
      */
     List<Event> remove(long revision) throws EtcdException, InterruptedException {
         RangeReader reader = new RangeReader(calls, 0);
-        Map<String, List<RangeResponse>> counts =
-                read(reader, List.copyOf(candidates), directory -> ByteRange.below(KeyNames.prefix(directory)), true);
-        List<String> empty = new ArrayList<>();
-        for (String directory : candidates) {
+        Map<Key, List<RangeResponse>> counts = read(
+                reader, List.copyOf(candidates), directory -> ByteRange.below(Pairs.bytes(directory.prefix())), true);
+        List<Key> empty = new ArrayList<>();
+        for (Key directory : candidates) {
             long keys = counts.getOrDefault(directory, List.of()).stream()
                     .mapToLong(RangeResponse::getCount)
                     .sum();
@@ -76,10 +75,10 @@ final class EmptyDirectories {
                 empty.add(directory);
             }
         }
-        Map<String, List<RangeResponse>> sameName =
-                read(reader, empty, directory -> ByteRange.only(KeyNames.key(directory)), false);
+        Map<Key, List<RangeResponse>> sameName =
+                read(reader, empty, directory -> ByteRange.only(Pairs.bytes(directory.bytes())), false);
         List<Event> events = new ArrayList<>();
-        for (String directory : empty) {
+        for (Key directory : empty) {
             shown.remove(directory);
             events.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
             sameName.getOrDefault(directory, List.of()).stream()
@@ -90,25 +89,25 @@ final class EmptyDirectories {
         return events;
     }
 
-    private static Event uncovered(String path, KeyValue pair, long revision) {
+    private static Event uncovered(Key path, KeyValue pair, long revision) {
         KeyValue now = pair.toBuilder().setModRevision(revision).build();
         return new Event(Action.SET, Pairs.key(path, now, Optional.empty()), Optional.empty());
     }
 
     /** Reads the permitted parts of one range per directory. */
-    private Map<String, List<RangeResponse>> read(
-            RangeReader reader, List<String> directories, Function<String, ByteRange> range, boolean isCountOnly)
+    private Map<Key, List<RangeResponse>> read(
+            RangeReader reader, List<Key> directories, Function<Key, ByteRange> range, boolean isCountOnly)
             throws EtcdException, InterruptedException {
-        List<String> owners = new ArrayList<>();
+        List<Key> owners = new ArrayList<>();
         List<RangeRequest.Builder> requests = new ArrayList<>();
-        for (String directory : directories) {
+        for (Key directory : directories) {
             for (ByteRange part : calls.readableOf(range.apply(directory))) {
                 owners.add(directory);
                 requests.add(RangeReader.request(part).setCountOnly(isCountOnly));
             }
         }
         List<RangeResponse> responses = reader.readAll(requests);
-        Map<String, List<RangeResponse>> byDirectory = new HashMap<>();
+        Map<Key, List<RangeResponse>> byDirectory = new HashMap<>();
         for (int i = 0; i < owners.size(); i++) {
             byDirectory.computeIfAbsent(owners.get(i), _ -> new ArrayList<>()).add(responses.get(i));
         }

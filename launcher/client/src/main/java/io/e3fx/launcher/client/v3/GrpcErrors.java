@@ -4,6 +4,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.ServerFaultException;
@@ -49,7 +50,7 @@ final class GrpcErrors {
     }
 
     /** There is no such key or directory. */
-    static RefusedException notFound(String path, long revision, Endpoint endpoint) {
+    static RefusedException notFound(Key path, long revision, Endpoint endpoint) {
         return refused(ErrorCode.KEY_NOT_FOUND, "Key not found", path, revision, endpoint);
     }
 
@@ -60,12 +61,12 @@ final class GrpcErrors {
     }
 
     /** A refusal for which the API has no status: the caller's condition does not hold. */
-    static RefusedException refused(int code, String message, String path, long revision, Endpoint endpoint) {
+    static RefusedException refused(int code, String message, Key path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError(
                 httpStatus(GrpcException.FAILED_PRECONDITION),
                 OptionalInt.of(code),
                 message,
-                Optional.of(path),
+                Optional.of(path.toString()),
                 OptionalLong.of(revision));
         return new RefusedException(error, endpoint);
     }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.messages.MessageJson;
@@ -17,19 +18,19 @@ public final class KeyCalls {
     private KeyCalls() {}
 
     /** Reads a key. */
-    public static RawRequest read(String path) {
-        return request("kv/range", RangeRequest.newBuilder().setKey(KeyNames.key(path)));
+    public static RawRequest read(Key path) {
+        return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(path.bytes())));
     }
 
     /** Reads all keys below a directory. */
-    public static RawRequest readBelow(String directory) {
-        ByteRange below = ByteRange.below(KeyNames.prefix(directory));
+    public static RawRequest readBelow(Key directory) {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
     }
 
     /** Tells what changes below a directory from now on. */
-    public static RawRequest watchBelow(String directory) {
-        ByteRange below = ByteRange.below(KeyNames.prefix(directory));
+    public static RawRequest watchBelow(Key directory) {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         return request(
                 "watch",
                 WatchRequest.newBuilder()

@@ -2,8 +2,9 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.Action;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.messages.KeyValue;
 import java.time.Duration;
@@ -19,30 +20,38 @@ final class Pairs {
 
     private Pairs() {}
 
+    static ByteString bytes(Bytes bytes) {
+        return ByteString.copyFrom(bytes.toArray());
+    }
+
+    static Bytes bytes(ByteString bytes) {
+        return Bytes.of(bytes.toByteArray());
+    }
+
     /** Whether a key stands for a directory. */
     static boolean isDirectory(KeyValue pair) {
         return pair.getValue().equals(DIRECTORY_MARK);
     }
 
     /** A key with its value, or the directory for which it stands. */
-    static KeyNode key(String path, KeyValue pair, Optional<Duration> left) {
+    static KeyNode key(Key path, KeyValue pair, Optional<Duration> left) {
         if (isDirectory(pair)) {
             return directory(path, pair.getModRevision());
         }
-        return key(path, pair, Optional.of(ByteText.of(pair.getValue().toByteArray())), left);
+        return key(path, pair, Optional.of(bytes(pair.getValue())), left);
     }
 
     /** A key of which the value was not asked for. */
-    static KeyNode withoutValue(String path, KeyValue pair) {
+    static KeyNode withoutValue(Key path, KeyValue pair) {
         return withoutValue(path, pair, Optional.empty());
     }
 
     /** The same with what it has left. */
-    static KeyNode withoutValue(String path, KeyValue pair, Optional<Duration> left) {
+    static KeyNode withoutValue(Key path, KeyValue pair, Optional<Duration> left) {
         return key(path, pair, Optional.empty(), left);
     }
 
-    private static KeyNode key(String path, KeyValue pair, Optional<String> value, Optional<Duration> left) {
+    private static KeyNode key(Key path, KeyValue pair, Optional<Bytes> value, Optional<Duration> left) {
         return new KeyNode(
                 path,
                 value,
@@ -52,7 +61,8 @@ final class Pairs {
                 List.of(),
                 pair.getModRevision(),
                 pair.getCreateRevision(),
-                pair.getLease());
+                pair.getLease(),
+                pair.getVersion());
     }
 
     /**
@@ -60,7 +70,7 @@ final class Pairs {
      *
      * @param left of its time, as far as that is known
      */
-    static Event event(String path, io.e3fx.messages.Event event, Optional<Duration> left) {
+    static Event event(Key path, io.e3fx.messages.Event event, Optional<Duration> left) {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before =
                 event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv(), Optional.empty())) : Optional.empty();
@@ -72,7 +82,7 @@ final class Pairs {
     }
 
     /** A directory: it is there as long as there are keys below it. */
-    static KeyNode directory(String path, long revision) {
+    static KeyNode directory(Key path, long revision) {
         return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);
     }
 }

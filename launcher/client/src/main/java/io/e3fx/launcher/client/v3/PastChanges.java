@@ -90,8 +90,8 @@ final class PastChanges {
 
     /** Delivers the changes that the user may read. */
     Coverage read(Watch place) throws EtcdException, InterruptedException {
-        ByteString name = place.key().equals(KeyNames.ROOT) ? ByteString.EMPTY : KeyNames.key(place.key());
-        ByteRange below = ByteRange.below(KeyNames.prefix(place.key()));
+        ByteString name = Pairs.bytes(place.key().bytes());
+        ByteRange below = ByteRange.below(Pairs.bytes(place.key().prefix()));
         List<ByteRange> ranges = place.scope() == Watch.Scope.KEY ? List.of(ByteRange.only(name)) : ranges(name, below);
         boolean isConfirmed = true;
         for (ByteRange range : ranges) {

@@ -2,6 +2,7 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.messages.KeyValue;
@@ -97,17 +98,17 @@ final class SubtreeRead {
     }
 
     private void directory(ByteString name) throws EtcdException, InterruptedException {
-        String path = calls.path(name);
+        Key path = calls.path(name);
         listing.child(Pairs.directory(path, 0));
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             KeyValue own = undecided.pop();
             if (!Pairs.isDirectory(own)) {
-                tell(KeyNames.own(path), own);
+                tell(path.own(), own);
             }
         }
     }
 
-    private void tell(String path, KeyValue pair) throws EtcdException, InterruptedException {
+    private void tell(Key path, KeyValue pair) throws EtcdException, InterruptedException {
         KeyNode node = listing.wantsValues() ? Pairs.key(path, pair, Optional.empty()) : Pairs.withoutValue(path, pair);
         if (pair.getLease() != 0 && listing.wantsTime(node)) {
             Optional<Duration> left = leases.left(pair.getLease());

@@ -2,12 +2,13 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.Action;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Ttl;
@@ -56,7 +57,7 @@ final class Transactions {
     /**
      * Creates nothing, because a directory comes with its first key; refuses a time to live, which directories cannot have.
      */
-    private Reply<Event> directory(String path, Ttl ttl) throws EtcdException, InterruptedException {
+    private Reply<Event> directory(Key path, Ttl ttl) throws EtcdException, InterruptedException {
         Reply<RangeResponse> reply = calls.ask(V3Method.RANGE, calls.question());
         long revision = reply.etcdIndex().orElse(0);
         if (ttl.time().isPresent()) {
@@ -111,12 +112,12 @@ final class Transactions {
         return ttl instanceof Ttl.Seconds time ? Math.max(1, time.seconds()) : 0;
     }
 
-    private static TxnRequest put(Write write, String value, Ttl ttl, long lease, List<Compare> conditions) {
-        return put(write, PutRequest.newBuilder().setValue(bytes(value)), ttl, lease, conditions);
+    private static TxnRequest put(Write write, Bytes value, Ttl ttl, long lease, List<Compare> conditions) {
+        return put(write, PutRequest.newBuilder().setValue(Pairs.bytes(value)), ttl, lease, conditions);
     }
 
     private static TxnRequest put(Write write, PutRequest.Builder put, Ttl ttl, long lease, List<Compare> conditions) {
-        put.setKey(KeyNames.key(write.key()))
+        put.setKey(Pairs.bytes(write.key().bytes()))
                 .setLease(ttl instanceof Ttl.OnLease there ? there.lease() : lease)
                 .setIgnoreLease(ttl instanceof Ttl.Unchanged)
                 .setPrevKv(true);
@@ -127,7 +128,7 @@ final class Transactions {
         return conditional(
                 RequestOp.newBuilder()
                         .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
-                                .setKey(KeyNames.key(write.key()))
+                                .setKey(Pairs.bytes(write.key().bytes()))
                                 .setPrevKv(true)),
                 conditions);
     }
@@ -149,13 +150,13 @@ final class Transactions {
         return Compare.newBuilder()
                 .setTarget(Compare.CompareTarget.CREATE)
                 .setResult(isThere ? Compare.CompareResult.GREATER : Compare.CompareResult.EQUAL)
-                .setKey(KeyNames.key(write.key()))
+                .setKey(Pairs.bytes(write.key().bytes()))
                 .setCreateRevision(0)
                 .build();
     }
 
-    private static List<Compare> conditions(String path, Condition condition) {
-        Compare.Builder compare = Compare.newBuilder().setKey(KeyNames.key(path));
+    private static List<Compare> conditions(Key path, Condition condition) {
+        Compare.Builder compare = Compare.newBuilder().setKey(Pairs.bytes(path.bytes()));
         List<Compare> all = new java.util.ArrayList<>();
         condition
                 .prevIndex()
@@ -167,7 +168,7 @@ final class Transactions {
                 .prevValue()
                 .ifPresent(value -> all.add(compare.clone()
                         .setTarget(Compare.CompareTarget.VALUE)
-                        .setValue(bytes(value))
+                        .setValue(Pairs.bytes(value))
                         .build()));
         return all;
     }
@@ -177,7 +178,7 @@ final class Transactions {
      *
      * @param value the value afterwards; absent: as before
      */
-    private Reply<Event> put(Write write, Optional<String> value, Ttl ttl) throws EtcdException, InterruptedException {
+    private Reply<Event> put(Write write, Optional<Bytes> value, Ttl ttl) throws EtcdException, InterruptedException {
         long seconds = seconds(write);
         long lease = seconds == 0 ? 0 : KeyExpirations.grant(calls, seconds);
         Reply<TxnResponse> reply;
@@ -207,9 +208,10 @@ final class Transactions {
         };
         long revision = reply.value().getHeader().getRevision();
         KeyValue after = KeyValue.newBuilder()
-                .setValue(value.map(Transactions::bytes).orElse(done.getPrevKv().getValue()))
+                .setValue(value.map(Pairs::bytes).orElse(done.getPrevKv().getValue()))
                 .setModRevision(revision)
                 .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(revision))
+                .setVersion(before.map(KeyValue::getVersion).orElse(0L) + 1)
                 .setLease(leaseAfter)
                 .build();
         return reply.map(_ -> new Event(
@@ -244,7 +246,7 @@ final class Transactions {
         while (true) {
             long next = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
             ByteString name = ByteString.copyFromUtf8(String.format("%020d", next));
-            String path = calls.path(KeyNames.prefix(write.key()).concat(name));
+            Key path = calls.path(Pairs.bytes(write.key().prefix()).concat(name));
             Write.Create create = new Write.Create(path, write.value(), write.ttl());
             try {
                 return write(create);
@@ -257,7 +259,7 @@ final class Transactions {
     }
 
     private Reply<Event> delete(Write write) throws EtcdException, InterruptedException {
-        String path = write.key();
+        Key path = write.key();
         Reply<TxnResponse> reply = run(write, 0);
         KeyValue before = reply.value().getResponses(0).getResponseDeleteRange().getPrevKvs(0);
         Optional<Duration> left = left(before.getLease());
@@ -272,10 +274,10 @@ final class Transactions {
 
     /** Removes a directory, and the key with the directory's own name, which is shown in it. */
     private Reply<Event> deleteTree(Write.DeleteTree write) throws EtcdException, InterruptedException {
-        String path = write.key();
+        Key path = write.key();
         // A permission on the prefix "/a/" does not cover the key "/a".
         boolean withOwnKey =
-                !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
+                !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
         Reply<TxnResponse> reply = calls.ask(V3Method.TXN, treeDeletion(write, withOwnKey));
         if (!reply.value().getSucceeded()) {
             throw GrpcErrors.refused(
@@ -295,10 +297,10 @@ final class Transactions {
     }
 
     private static TxnRequest treeDeletion(Write.DeleteTree write, boolean withOwnKey) {
-        ByteRange below = ByteRange.below(KeyNames.prefix(write.key()));
+        ByteRange below = ByteRange.below(Pairs.bytes(write.key().prefix()));
         TxnRequest.Builder transaction = TxnRequest.newBuilder().addSuccess(deletion(below.key(), below.rangeEnd()));
         if (withOwnKey) {
-            transaction.addSuccess(deletion(KeyNames.key(write.key()), ByteString.EMPTY));
+            transaction.addSuccess(deletion(Pairs.bytes(write.key().bytes()), ByteString.EMPTY));
         }
         if (write.maxRevision().isPresent()) {
             for (RequestOp operation : transaction.getSuccessList()) {
@@ -322,8 +324,8 @@ final class Transactions {
     }
 
     /** Removes an empty directory: only one for which a key stands can be empty. */
-    private Reply<Event> deleteDirectory(String path) throws EtcdException, InterruptedException {
-        ByteRange below = ByteRange.below(KeyNames.prefix(path));
+    private Reply<Event> deleteDirectory(Key path) throws EtcdException, InterruptedException {
+        ByteRange below = ByteRange.below(Pairs.bytes(path.prefix()));
         var reply = calls.ask(
                 V3Method.RANGE,
                 RangeRequest.newBuilder()
@@ -340,22 +342,22 @@ final class Transactions {
         if (isMarked(path)) {
             Compare isMark = Compare.newBuilder()
                     .setTarget(Compare.CompareTarget.VALUE)
-                    .setKey(KeyNames.key(path))
+                    .setKey(Pairs.bytes(path.bytes()))
                     .setValue(Pairs.DIRECTORY_MARK)
                     .build();
             var _ = calls.ask(
                     V3Method.TXN,
                     TxnRequest.newBuilder()
                             .addCompare(isMark)
-                            .addSuccess(deletion(KeyNames.key(path), ByteString.EMPTY))
+                            .addSuccess(deletion(Pairs.bytes(path.bytes()), ByteString.EMPTY))
                             .build());
         }
         return reply.map(_ -> removed(path, revision));
     }
 
     /** Whether a key stands for the directory. A user who may not read that key has rights below it alone. */
-    private boolean isMarked(String path) throws EtcdException, InterruptedException {
-        ByteString key = KeyNames.key(path);
+    private boolean isMarked(Key path) throws EtcdException, InterruptedException {
+        ByteString key = Pairs.bytes(path.bytes());
         return !calls.readableOf(ByteRange.only(key)).isEmpty()
                 && calls
                         .ask(
@@ -367,7 +369,7 @@ final class Transactions {
                         .anyMatch(Pairs::isDirectory);
     }
 
-    private static Event removed(String directory, long revision) {
+    private static Event removed(Key directory, long revision) {
         return new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty());
     }
 
@@ -378,7 +380,7 @@ final class Transactions {
         if (reply.value().getSucceeded()) {
             return reply;
         }
-        String path = write.key();
+        Key path = write.key();
         long revision = reply.etcdIndex().orElse(0);
         if (reply.value().getResponses(0).getResponseRange().getKvsCount() == 0) {
             throw GrpcErrors.notFound(path, revision, reply.endpoint());
@@ -390,9 +392,5 @@ final class Transactions {
                 path,
                 revision,
                 reply.endpoint());
-    }
-
-    private static ByteString bytes(String value) {
-        return ByteString.copyFrom(ByteText.bytes(value));
     }
 }

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ByteText;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Permission;
@@ -246,17 +246,17 @@ final class V3AccountAccess implements AccountAccess {
 
     private static Keys keys(ByteString key, ByteString rangeEnd) {
         if (rangeEnd.isEmpty()) {
-            return new Keys.Key(text(key));
+            return new Keys.Key(Pairs.bytes(key));
         }
         ByteRange range = ByteRange.of(key, rangeEnd);
         return range.equals(ByteRange.below(range.from()))
-                ? new Keys.Prefix(text(range.from()))
-                : new Keys.Range(text(range.from()), text(range.end()));
+                ? new Keys.Prefix(Pairs.bytes(range.from()))
+                : new Keys.Range(Pairs.bytes(range.from()), Pairs.bytes(range.end()));
     }
 
     private static ByteString key(Keys keys) {
         return switch (keys) {
-            case Keys.Key(String name) -> bytes(name);
+            case Keys.Key(Bytes name) -> Pairs.bytes(name);
             case Keys.Prefix _, Keys.Range _ -> range(keys).key();
         };
     }
@@ -267,17 +267,9 @@ final class V3AccountAccess implements AccountAccess {
 
     private static ByteRange range(Keys keys) {
         return switch (keys) {
-            case Keys.Key(String name) -> ByteRange.only(bytes(name));
-            case Keys.Prefix(String start) -> ByteRange.below(bytes(start));
-            case Keys.Range(String first, String end) -> new ByteRange(bytes(first), bytes(end));
+            case Keys.Key(Bytes name) -> ByteRange.only(Pairs.bytes(name));
+            case Keys.Prefix(Bytes start) -> ByteRange.below(Pairs.bytes(start));
+            case Keys.Range(Bytes first, Bytes end) -> new ByteRange(Pairs.bytes(first), Pairs.bytes(end));
         };
-    }
-
-    private static ByteString bytes(String text) {
-        return ByteString.copyFrom(ByteText.bytes(text));
-    }
-
-    private static String text(ByteString bytes) {
-        return ByteText.of(bytes.toByteArray());
     }
 }

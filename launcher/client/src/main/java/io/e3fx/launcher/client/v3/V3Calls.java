@@ -9,6 +9,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EndpointRotation;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.NoAnswerException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
@@ -73,9 +74,9 @@ final class V3Calls {
         return options.separator();
     }
 
-    /** The path of a key. */
-    String path(ByteString key) {
-        return KeyNames.path(key, options.separator());
+    /** A key in the tree of this connection. */
+    Key path(ByteString key) {
+        return Key.of(Pairs.bytes(key), options.separator());
     }
 
     Optional<Credentials> credentials() {

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.LeaseAccess;
@@ -47,7 +48,7 @@ import java.util.function.Consumer;
 
 /**
  * A client of etcd's v3 API, over gRPC. The API has no directories; here each separator in a key makes one ({@link
- * KeyNames}), and a key's revisions are its indexes. A user who may not read all keys is shown the readable ones.
+ * Key}), and a key's revisions are its indexes. A user who may not read all keys is shown the readable ones.
  */
 public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing {
 
@@ -55,7 +56,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     private final boolean ownsCalls;
 
     /** The directories that callers were shown; {@link ChangeStream} reports their changes. */
-    private final Set<String> directories;
+    private final Set<Key> directories;
 
     /** A client with these options. */
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
@@ -100,23 +101,24 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public Reply<KeyNode> list(String directory, Listing listing) throws EtcdException, InterruptedException {
-        String path = withoutSlash(directory);
-        boolean isRoot = path.equals(KeyNames.ROOT);
+    public Reply<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
+        boolean isRoot = path.isRoot();
         listing.begin();
-        boolean mayHaveOwn =
-                !isRoot && !calls.readableOf(ByteRange.only(KeyNames.key(path))).isEmpty();
+        boolean mayHaveOwn = !isRoot
+                && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
         Reply<RangeResponse> reply = calls.ask(
                 V3Method.RANGE,
                 mayHaveOwn
-                        ? RangeRequest.newBuilder().setKey(KeyNames.key(path)).build()
+                        ? RangeRequest.newBuilder()
+                                .setKey(Pairs.bytes(path.bytes()))
+                                .build()
                         : calls.question());
         Optional<KeyValue> own =
                 mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
         long revision = reply.etcdIndex().orElse(0);
         DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
-        if (!KeyNames.isOwn(path)) {
-            for (Part part : Part.of(path, KeyNames.bytes(calls.separator()))) {
+        if (!path.isOwn()) {
+            for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
                 for (ByteRange range : calls.readableOf(part.range())) {
                     level.read(range, part.prefix());
                 }
@@ -126,12 +128,12 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         boolean isMarked = own.isPresent() && Pairs.isDirectory(own.get());
         if (isRoot || isMarked || level.count() > 0) {
             if (own.isPresent() && !isMarked) {
-                listing.child(key(KeyNames.own(path), own.get()));
+                listing.child(key(path.own(), own.get()));
             }
             return reply.map(_ -> Pairs.directory(path, 0));
         }
         if (!mayHaveOwn
-                && calls.readableOf(ByteRange.below(KeyNames.prefix(path))).isEmpty()) {
+                && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
             throw GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, revision, reply.endpoint());
         }
         if (own.isEmpty()) {
@@ -142,8 +144,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public boolean listAll(String directory, Listing listing) throws EtcdException, InterruptedException {
-        ByteString prefix = KeyNames.prefix(withoutSlash(directory));
+    public boolean listAll(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        ByteString prefix = Pairs.bytes(directory.prefix());
         listing.begin();
         SubtreeRead read = new SubtreeRead(calls, listing);
         for (ByteRange range : calls.readableOf(ByteRange.below(prefix))) {
@@ -152,12 +154,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return !read.isEmpty();
     }
 
-    private KeyNode key(String path, KeyValue pair) throws EtcdException, InterruptedException {
+    private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {
         return Pairs.key(path, pair, new KeyExpirations(calls).left(pair.getLease()));
-    }
-
-    private static String withoutSlash(String path) {
-        return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     /**
@@ -167,9 +165,9 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
      */
     private record Part(ByteRange range, ByteString prefix) {
         /** The root has the keys that begin with a separator, and those before and behind them. */
-        static List<Part> of(String directory, ByteString separator) {
-            if (!directory.equals(KeyNames.ROOT)) {
-                ByteString prefix = KeyNames.prefix(directory);
+        static List<Part> of(Key directory, ByteString separator) {
+            if (!directory.isRoot()) {
+                ByteString prefix = Pairs.bytes(directory.prefix());
                 return List.of(new Part(ByteRange.below(prefix), prefix));
             }
             ByteRange separated = ByteRange.below(separator);
@@ -197,12 +195,12 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public List<Event> changes(String key, long since) throws EtcdException, InterruptedException {
+    public List<Event> changes(Key key, long since) throws EtcdException, InterruptedException {
         Reply<RangeResponse> now = calls.ask(V3Method.RANGE, calls.question());
         long revisions = now.etcdIndex().orElse(0) - Math.max(since, 1) + 1;
         if (revisions <= DEFAULT_REVISIONS) {
             List<Event> events = new ArrayList<>();
-            Coverage coverage = past(now, Watch.key(withoutSlash(key)), revisions, events::add);
+            Coverage coverage = past(now, Watch.key(key), revisions, events::add);
             if (coverage.isConfirmed() && !coverage.isCompacted()) {
                 return events;
             }
@@ -216,9 +214,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public Coverage past(String key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+    public Coverage past(Key path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
-        String path = withoutSlash(key);
         Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
         return past(calls.ask(V3Method.RANGE, calls.question()), place, maxRevisions, sink);
     }
@@ -232,9 +229,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public WatchStream follow(String directory, long since) throws EtcdException, InterruptedException {
-        String path = withoutSlash(directory);
-        List<ByteRange> readable = calls.readableOf(ByteRange.below(KeyNames.prefix(path)));
+    public WatchStream follow(Key path, long since) throws EtcdException, InterruptedException {
+        List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         if (since > 0 && readable.size() > 1) {
             // Each range has a stream of its own: the last event of one says nothing of the others.
             throw GrpcErrors.refused(
@@ -250,7 +246,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return watch(readable, Watch.subtree(path), first, directories);
     }
 
-    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<String> shown)
+    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<Key> shown)
             throws EtcdException, InterruptedException {
         List<WatchRequest> questions = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
@@ -362,10 +358,9 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public Reply<Boolean> exists(String key) throws EtcdException, InterruptedException {
-        String path = withoutSlash(key);
-        boolean isRoot = path.equals(KeyNames.ROOT);
-        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(KeyNames.prefix(path)));
+    public Reply<Boolean> exists(Key path) throws EtcdException, InterruptedException {
+        boolean isRoot = path.isRoot();
+        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         RangeRequest.Builder question = calls.question().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
             question.setKey(below.getFirst().key())

@@ -2,6 +2,7 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.RefusedException;
@@ -62,12 +63,14 @@ final class V3LeaseAccess implements LeaseAccess {
     }
 
     @Override
-    public Optional<Lease> ofKey(String key) throws EtcdException, InterruptedException {
+    public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
         // From 3.7 on etcd leaves the lease out of answers with keys alone.
         long id = calls
                 .ask(
                         V3Method.RANGE,
-                        RangeRequest.newBuilder().setKey(KeyNames.key(key)).build())
+                        RangeRequest.newBuilder()
+                                .setKey(Pairs.bytes(key.bytes()))
+                                .build())
                 .value()
                 .getKvsList()
                 .stream()

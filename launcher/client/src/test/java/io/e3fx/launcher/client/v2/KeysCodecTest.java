@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.http.JsonBody;
 import io.e3fx.launcher.client.http.MalformedException;
@@ -41,7 +43,7 @@ class KeysCodecTest {
 
         assertThat(event.node().expiration()).contains(Instant.parse("2026-01-02T03:04:05.123456789Z"));
         assertThat(event.node().ttl()).contains(Duration.ofSeconds(7));
-        assertThat(event.node().value()).contains("");
+        assertThat(event.node().value()).contains(Bytes.of(""));
     }
 
     @Test
@@ -80,7 +82,7 @@ class KeysCodecTest {
             seen++;
         }
         assertThat(seen).isEqualTo(depth);
-        assertThat(node.key()).isEqualTo("/leaf");
+        assertThat(node.key()).isEqualTo(Key.of("/leaf"));
     }
 
     @Test
@@ -100,7 +102,7 @@ class KeysCodecTest {
 
         Event event = JsonBody.read(new ByteArrayInputStream(body.toByteArray()), ENOUGH, KeysCodec::event);
 
-        assertThat(event.node().value()).contains("a\ufffd");
+        assertThat(event.node().value()).contains(Bytes.of("a\ufffd"));
     }
 
     @Test
@@ -154,8 +156,8 @@ class KeysCodecTest {
 
     private static KeyNode key(String key, String value, long modifiedIndex, long createdIndex) {
         return new KeyNode(
-                key,
-                Optional.of(value),
+                Key.of(key),
+                Optional.of(Bytes.of(value)),
                 false,
                 Optional.empty(),
                 Optional.empty(),
@@ -165,6 +167,7 @@ class KeysCodecTest {
     }
 
     private static KeyNode directory(String key, List<KeyNode> nodes, long index) {
-        return new KeyNode(key, Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
+        return new KeyNode(
+                Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
     }
 }

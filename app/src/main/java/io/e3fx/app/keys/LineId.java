@@ -1,0 +1,16 @@
+package io.e3fx.app.keys;
+
+import io.e3fx.launcher.client.Key;
+
+/**
+ * Identifies a line of the tree while its content changes.
+ *
+ * @param isRemark whether it is the remark that is shown instead of the children of the directory {@code key}
+ */
+public record LineId(Key key, boolean isRemark) {
+
+    /** The line of a key or directory. */
+    public static LineId of(Key key) {
+        return new LineId(key, false);
+    }
+}

@@ -1,0 +1,41 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.Key;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The recorded settings and drafts of format 1. */
+public final class Format1Files {
+
+    /** The keys in them: one for each spelling that the format has. */
+    public static final List<Key> KEYS = List.of(
+            Key.of("/config/db"),
+            Key.of("foo"),
+            Key.of("/a//b/"),
+            Key.parse("\"/\"", '/'),
+            Key.of("/config").own(),
+            Key.parse("app:web/one", ':'),
+            Key.parse("\"/\\xff\\x00\"", '/'),
+            Key.of("/\u2060\ud83d\udc80"));
+
+    /** Those in the settings; format 1 could not store the last two there. */
+    public static final List<Key> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
+
+    private Format1Files() {}
+
+    /** Copies the files of a recorded folder. */
+    public static void copy(String folder, Path target) throws IOException, URISyntaxException {
+        Path source =
+                Path.of(Format1Files.class.getResource("/format-1/" + folder).toURI());
+        Files.createDirectories(target);
+        try (Stream<Path> files = Files.list(source)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, target.resolve(file.getFileName().toString()));
+            }
+        }
+    }
+}

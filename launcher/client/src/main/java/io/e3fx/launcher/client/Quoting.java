@@ -1,0 +1,108 @@
+package io.e3fx.launcher.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.text.Normalizer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes bytes as a Go string literal in which every character is visible, and reads such a literal. */
+final class Quoting {
+
+    private static final String ESCAPED = "\"\\\n\r\t";
+    private static final String ESCAPES = "\"\\nrt";
+
+    private static final Pattern PART = Pattern.compile("([^\"\\\\]+)|\\\\([\"\\\\nrt])|\\\\x(\\p{XDigit}{2})"
+            + "|\\\\(?:u|U(?=000|0010))((?<=u)\\p{XDigit}{4}|(?<=U)\\p{XDigit}{8})");
+
+    private static final int FIRST_VARIATION_SELECTOR = 0xFE00;
+    private static final int LAST_VARIATION_SELECTOR = 0xFE0F;
+    private static final int DELETE = 0x7f;
+
+    private Quoting() {}
+
+    /** Whether the text can be told from all others without quotes. */
+    static boolean isPlain(String text) {
+        return !text.startsWith("\"")
+                && !text.startsWith(" ")
+                && !text.endsWith(" ")
+                && text.codePoints().allMatch(Quoting::isVisible)
+                && Normalizer.isNormalized(text, Normalizer.Form.NFC);
+    }
+
+    private static boolean isVisible(int codePoint) {
+        return switch (Character.getType(codePoint)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.PRIVATE_USE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> false;
+            case Character.SPACE_SEPARATOR -> codePoint == ' ';
+            default -> codePoint < FIRST_VARIATION_SELECTOR || codePoint > LAST_VARIATION_SELECTOR;
+        };
+    }
+
+    static String quoted(byte[] bytes) {
+        StringBuilder out = new StringBuilder("\"");
+        CharsetDecoder decoder = UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer valid = CharBuffer.allocate(bytes.length);
+        while (in.hasRemaining()) {
+            CoderResult result = decoder.decode(in, valid.clear(), true);
+            String text = valid.flip().toString();
+            // Text that is not in NFC looks like the text that is.
+            boolean isNormalized = Normalizer.isNormalized(text, Normalizer.Form.NFC);
+            text.codePoints().forEach(codePoint -> out.append(escaped(codePoint, isNormalized)));
+            for (int i = result.isError() ? result.length() : 0; i > 0; i--) {
+                out.append("\\x%02x".formatted(in.get()));
+            }
+        }
+        return out.append('"').toString();
+    }
+
+    private static String escaped(int codePoint, boolean isNormalized) {
+        int known = ESCAPED.indexOf(codePoint);
+        if (known >= 0) {
+            return "\\" + ESCAPES.charAt(known);
+        }
+        if (isVisible(codePoint) && (isNormalized || codePoint < DELETE)) {
+            return Character.toString(codePoint);
+        }
+        if (codePoint <= DELETE) {
+            return "\\x%02x".formatted(codePoint);
+        }
+        return Character.isBmpCodePoint(codePoint) ? "\\u%04x".formatted(codePoint) : "\\U%08x".formatted(codePoint);
+    }
+
+    static Bytes parse(String text) {
+        if (!text.startsWith("\"")) {
+            return Bytes.of(text);
+        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Matcher part = PART.matcher(text);
+        int at = 1;
+        for (; part.region(at, text.length()).lookingAt(); at = part.end()) {
+            out.writeBytes(unescaped(part));
+        }
+        return text.startsWith("\"", at)
+                ? Bytes.of(out.toByteArray()).concat(Bytes.of(text.substring(at + 1)))
+                : Bytes.of(text);
+    }
+
+    private static byte[] unescaped(Matcher part) {
+        if (part.group(2) != null) {
+            return new byte[] {(byte) ESCAPED.charAt(ESCAPES.indexOf(part.group(2)))};
+        }
+        if (part.group(3) != null) {
+            return new byte[] {(byte) Integer.parseInt(part.group(3), 16)};
+        }
+        return Bytes.of(part.group(4) == null ? part.group() : Character.toString(Integer.parseInt(part.group(4), 16)))
+                .toArray();
+    }
+}

@@ -66,7 +66,7 @@ public final class Rehearsal extends Application {
         window.show();
         ((Button) stage.getScene().lookup("#start-local")).fire();
         lookAtKeys();
-        then(page -> page.run(AppCommand.OTHER_API));
+        when(_ -> stage.getScene().lookup(".keyspaces").isVisible(), page -> page.run(AppCommand.OTHER_API));
         lookAtKeys();
         Timeline clock =
                 new Timeline(new KeyFrame(PERIOD, _ -> window.workspace().ifPresent(this::next)));

@@ -9,6 +9,7 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
@@ -79,7 +80,9 @@ class AppLocalClusterIT {
                 "three members, one leader",
                 START,
                 () -> driver.count(".member-card") == 3 && driver.count(".member-card.leader") == 1);
-        driver.await("live", () -> driver.shows("Live"));
+        driver.awaitLive(ApiVersion.V3);
+        driver.switchTo(ApiVersion.V2);
+        driver.await("their cards", () -> driver.count(".member-card") == 3);
         List<String> endpoints = driver.workspace().members().clusterProperty().get().members().stream()
                 .map(member -> member.clientUrl().orElseThrow().toString())
                 .toList();

@@ -1,5 +1,8 @@
 package io.e3fx.app;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -10,7 +13,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -154,7 +161,33 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule whoWritesKeysDoesItThroughTheJournal =
-            noClasses().that().doNotHaveSimpleName("ClusterViewModel").should().callMethod(Session.class, "keys");
+            noClasses().that().doNotHaveSimpleName("ClusterViewModel").should().callMethod(KeyspaceSession.class, "keys");
+
+    @ArchTest
+    static final ArchRule featuresUseTheInterfaceOfASession = noClasses()
+            .that()
+            .resideOutsideOfPackage("..session..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Session.class, ClusterClient.class);
+
+    /** The user selects an API in connect and shell, and terminal writes its syntax. */
+    @ArchTest
+    static final ArchRule featuresAskForTraitsInsteadOfTheApi = noClasses()
+            .that()
+            .resideOutsideOfPackages("..session..", "..connect..", "..shell..", "..terminal..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(ApiVersion.class)
+            .orShould()
+            .callMethod(ClusterAccess.class, "api");
+
+    @ArchTest
+    static final ArchRule oneClassOpensConnections = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName("io.e3fx.app.session.Clients")
+            .should()
+            .callConstructorWhere(target(owner(assignableTo(ClusterClient.class))));
 
     @ArchTest
     static final ArchRule onlyLocalStartsProcesses = noClasses()

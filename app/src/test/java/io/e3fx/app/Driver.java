@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -82,6 +83,19 @@ final class Driver {
         await(query + " can be clicked", () -> isUsable(query));
         robot.clickOn(query);
         WaitForAsyncUtils.waitForFxEvents();
+    }
+
+    /** Shows this keyspace in the selected tab. */
+    void switchTo(ApiVersion api) {
+        click("#api-" + api);
+        awaitLive(api);
+    }
+
+    void awaitLive(ApiVersion api) {
+        await(
+                api + " is live",
+                Scenarios.START,
+                () -> hasWorkspace() && workspace().cluster().session().access().api() == api && shows("Live"));
     }
 
     boolean isUsable(String query) {
@@ -249,7 +263,7 @@ final class Driver {
         }
     }
 
-    private static boolean isShown(Node node) {
+    static boolean isShown(Node node) {
         for (Node above = node; above != null; above = above.getParent()) {
             if (!above.isVisible()) {
                 return false;

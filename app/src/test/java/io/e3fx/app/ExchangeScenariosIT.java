@@ -153,18 +153,22 @@ class ExchangeScenariosIT {
     }
 
     @Test
-    void keysAreCopiedToAnotherClusterThatIsOpen() {
+    void keysAreCopiedToAnotherClusterThatIsOpen() throws Exception {
         keys.put("/app/a", "1");
-        openPage(ApiVersion.V2);
-        openPage(ApiVersion.V3);
-        driver.await("the directory", () -> driver.isInTree("/app"));
-        driver.reveal("/app");
-        driver.await("it is chosen", () -> driver.isInTree("/app/a"));
-        run(AppCommand.COPY_TO_CLUSTER);
-        driver.await("the plan there", () -> driver.showsPartly("Copy one key"));
-        driver.click("#dialog-action");
-        driver.await(
-                "it is there", () -> driver.get(member.url() + "/v2/keys/app/a").contains("\"value\":\"1\""));
+        try (OneMember other = OneMember.ofOurs(folder.resolve("other")).awaitServing()) {
+            driver.robot().interact(() -> wiring.window().openRemote(Endpoint.parseList(other.url())));
+            driver.awaitLive(ApiVersion.V2);
+            openPage(ApiVersion.V3);
+            driver.await("the directory", () -> driver.isInTree("/app"));
+            driver.reveal("/app");
+            driver.await("it is chosen", () -> driver.isInTree("/app/a"));
+            run(AppCommand.COPY_TO_CLUSTER);
+            driver.await("the plan there", () -> driver.showsPartly("Copy one key"));
+            driver.click("#dialog-action");
+            driver.await(
+                    "it is there",
+                    () -> driver.get(other.url() + "/v2/keys/app/a").contains("\"value\":\"1\""));
+        }
     }
 
     /** How many keys the last task has left as they were; none while it is under way. */

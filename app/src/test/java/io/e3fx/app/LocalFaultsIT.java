@@ -11,6 +11,7 @@ import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -77,7 +78,8 @@ class LocalFaultsIT {
     void startCluster(FxRobot robot) {
         driver = new Driver(robot, wiring);
         driver.click("#start-local");
-        driver.await("the cluster is shown", START, driver::hasWorkspace);
+        driver.awaitLive(ApiVersion.V3);
+        driver.switchTo(ApiVersion.V2);
         driver.await("a leader", START, () -> driver.count(".member-card.leader") == 1);
         driver.await("live", START, () -> driver.shows("Live"));
         urls = members().stream()

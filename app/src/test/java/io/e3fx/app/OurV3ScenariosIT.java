@@ -31,7 +31,7 @@ class OurV3ScenariosIT extends V3Scenarios {
         Driver.curl("-XPUT", keys + "/old/a", "-d", "value=1");
         Driver.curl("-XPUT", keys + "/old/in/b", "-d", "value=2", "-d", "ttl=500");
         openPage(ApiVersion.V2);
-        driver.await("the directory", () -> driver.shows("/old"));
+        driver.await("the directory", () -> driver.shows("/old") && driver.isUsable("#api-v3"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO_OTHER_API));
         driver.await("the plan", () -> driver.showsPartly("Copy 2 keys"));
         driver.click("#dialog-action");

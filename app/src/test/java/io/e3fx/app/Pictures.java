@@ -217,25 +217,20 @@ class Pictures {
     }
 
     private void maintenance() throws Exception {
-        run(AppCommand.OTHER_API);
-        driver.await("the other keys", START, () -> says("status.live"));
-        run(AppCommand.LOAD_SAMPLES);
-        driver.await("the samples", START, () -> driver.shows("/config"));
         run(MaintenanceTool.OPEN);
         fire("#maintenance-COMPACT");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         picture("compact");
         hideDialog();
         picture("maintenance");
-        run(AppCommand.OTHER_API);
     }
 
     private void events() throws Exception {
         show("/config");
         run(EventsTool.OPEN);
-        String key = url + "/v2/keys/config/checkout/currency";
-        driver.put(key, "CHF");
-        driver.put(key, "EUR");
+        String key = "/config/checkout/currency";
+        put(key, "CHF");
+        put(key, "EUR");
         driver.await("both", () -> driver.shows("EUR"));
         driver.robot()
                 .interact(() -> driver.robot()
@@ -259,7 +254,7 @@ class Pictures {
         run(AppCommand.COMPARE);
         tool("drafts");
         fire("#tools-close");
-        driver.put(url + "/v2/keys" + DATABASE, theirs);
+        put(DATABASE, theirs);
         driver.await("it is told", () -> says("banner.changed.title"));
         picture("changed-meanwhile");
         run(AppCommand.SAVE);
@@ -273,7 +268,7 @@ class Pictures {
     }
 
     private void conflictOfUndo() throws Exception {
-        driver.put(url + "/v2/keys/leases/sessions/4f9a", "{\"by\": \"someone else\"}\n");
+        put("/leases/sessions/4f9a", "{\"by\": \"someone else\"}\n");
         run(ChangesTool.UNDO);
         fire("#toast-action");
         driver.await("both values", () -> driver.isUsable("#difference"));
@@ -281,11 +276,11 @@ class Pictures {
         hideDialog();
     }
 
-    /** Those of the v3 API, which has a page of its own. */
+    private void put(String key, String value) {
+        new V3Curl(url, List.of()).put(key, value);
+    }
+
     private void leases() throws Exception {
-        Workspace before = driver.workspace();
-        run(AppCommand.OTHER_API);
-        driver.await("live", START, () -> says("status.live"));
         for (int i = 1; i <= 4; i++) {
             write(new Write.Set(Key.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
         }
@@ -301,10 +296,6 @@ class Pictures {
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         picture("revoke");
         hideDialog();
-        // By the menu: on a slow machine the display repeats a key before it is released.
-        choose(AppCommand.CLOSE_TAB);
-        choose(AppCommand.CLOSE_TAB);
-        driver.await("the page before", () -> driver.workspace().equals(before));
     }
 
     private void accounts() throws Exception {
@@ -313,6 +304,7 @@ class Pictures {
                         .cluster()
                         .session()
                         .accounts()
+                        .orElseThrow()
                         .apply(List.of(
                                 new AccountChange.AddRole("operators"),
                                 new AccountChange.Allow("operators", jobs),
@@ -358,7 +350,7 @@ class Pictures {
         show("/config/checkout/currency");
         run(EventsTool.OPEN);
         fire("#events-watch");
-        driver.put(url + "/v2/keys/config/checkout/currency", "GBP");
+        put("/config/checkout/currency", "GBP");
         driver.await("it is told", () -> driver.isUsable("#notice"));
         picture("notice");
         fire("#notice-close");

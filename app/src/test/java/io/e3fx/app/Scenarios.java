@@ -9,6 +9,7 @@ import io.e3fx.app.keys.LineId;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Workspace;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
@@ -78,6 +79,8 @@ abstract class Scenarios {
     void afterTheFirstStartKeysAreSeenAndChangedWithCurlAndTheTreeFollows() throws Exception {
         assumeTrue(Driver.isCurlInstalled(), "curl is not installed");
         String keys = begin(driver) + "/v2/keys";
+        driver.awaitLive(ApiVersion.V3);
+        driver.switchTo(ApiVersion.V2);
 
         Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
         driver.await("the tree shows the directory", () -> shownInTree("app"));
@@ -125,6 +128,9 @@ abstract class Scenarios {
     void everythingOfTheFirstStartIsDoneWithTheKeyboardAlone() throws Exception {
         assumeTrue(Driver.isCurlInstalled(), "curl is not installed");
         String keys = beginByKeyboard(driver) + "/v2/keys";
+        driver.tabTo("#api-v2");
+        driver.press(KeyCode.SPACE);
+        driver.awaitLive(ApiVersion.V2);
 
         Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
         driver.await("the tree shows the directory", () -> shownInTree("app"));

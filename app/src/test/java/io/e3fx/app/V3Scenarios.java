@@ -9,8 +9,8 @@ import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.RunResult;
-import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
@@ -344,14 +344,14 @@ abstract class V3Scenarios extends V3Window {
         assertThat(driver.isUsable("#edit")).isFalse();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.await("a word about it", () -> driver.count(".notification") == 1);
-        Session session = driver.workspace().cluster().session();
+        KeyspaceSession session = driver.workspace().cluster().session();
         assertThat(session.keys().write(new Write.Set(Key.of("/registry/x"), Bytes.of("1"), Ttl.NONE)))
                 .isInstanceOf(WriteResult.NotDone.class);
         RawRequest raw = RawRequest.parse(
                 "POST",
                 "/v3/kv/deleterange",
                 Optional.of("{\"key\":\"" + V3Curl.base64("/registry/pods/default/web") + "\"}"));
-        assertThat(session.run(raw)).isInstanceOf(RunResult.NotAnswered.class);
+        assertThat(session.rawRequests().orElseThrow().run(raw)).isInstanceOf(RunResult.NotAnswered.class);
         assertThat(get("/registry/pods/default/web")).isEqualTo("a pod");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 

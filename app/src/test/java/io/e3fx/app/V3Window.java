@@ -14,6 +14,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
@@ -25,7 +26,7 @@ abstract class V3Window {
     static Path home;
 
     Path folder;
-    private Wiring wiring;
+    Wiring wiring;
     Driver driver;
     OneMember member;
 
@@ -49,6 +50,18 @@ abstract class V3Window {
     void end() throws InterruptedException {
         driver.close();
         member.close();
+    }
+
+    /** Quits the app and starts it again with the settings that are stored then. */
+    final void restart(Executable meanwhile) throws Throwable {
+        driver.close();
+        meanwhile.execute();
+        Settings settings = Wiring.settingsFile(Optional.of(folder)).load().settings();
+        driver.robot().interact(() -> {
+            wiring = new Wiring(new Stage(), Optional.of(folder), settings);
+            wiring.window().show();
+        });
+        driver = new Driver(driver.robot(), wiring);
     }
 
     final void openPage(ApiVersion api) {

@@ -7,9 +7,9 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Role;
@@ -59,8 +59,8 @@ final class AccountDialog extends RequestDialog {
         this.model = model;
         this.done = done;
         this.chosen = model.chosenProperty().get();
-        ApiVersion api = page.cluster().session().access().api();
-        permission = new PermissionFields(page.context().texts(), api, directory(api));
+        boolean hasRanges = page.cluster().session().has(Trait.RANGE_PERMISSIONS);
+        permission = new PermissionFields(page.context().texts(), hasRanges, directory());
         if (kind.isRemoval()) {
             action().getStyleClass().remove(Styles.ACCENT);
             action().getStyleClass().add(Styles.DANGER);
@@ -167,10 +167,10 @@ final class AccountDialog extends RequestDialog {
     }
 
     /** What keys begin with in the directory that is looked at. */
-    private String directory(ApiVersion api) {
+    private String directory() {
         Key path = page.cluster().chosenDirectory();
         if (path.isRoot()) {
-            return api == ApiVersion.V2 ? path.toString() : "";
+            return page.cluster().session().has(Trait.TEXT_PATHS) ? path.toString() : "";
         }
         return path.toString() + page.cluster().session().access().separator();
     }

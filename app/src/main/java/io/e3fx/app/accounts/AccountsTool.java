@@ -9,6 +9,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Credentials;
@@ -32,10 +33,9 @@ public final class AccountsTool implements Tool {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** For the cluster of this page. */
-    public AccountsTool(Page page) {
+    public AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
-        this.model = new AccountsViewModel(
-                page.cluster().session().accounts(), page.context().background());
+        this.model = new AccountsViewModel(accounts, page.context().background());
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class AccountsTool implements Tool {
 
     /** Asks for a user name and password, without the pane. */
     public static void signIn(Page page) {
-        new AccountsTool(page).ask(Action.SIGN_IN);
+        page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).ask(Action.SIGN_IN));
     }
 
     private void ask(Action action) {

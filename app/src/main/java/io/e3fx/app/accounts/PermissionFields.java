@@ -3,7 +3,6 @@ package io.e3fx.app.accounts;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
@@ -38,10 +37,10 @@ final class PermissionFields extends VBox {
      *
      * @param start what the keys may begin with
      */
-    PermissionFields(Texts texts, ApiVersion api, String start) {
+    PermissionFields(Texts texts, boolean hasRanges, String start) {
         this.texts = texts;
         getStyleClass().add("dialog-body");
-        kind = choice("accounts.keys.", api == ApiVersion.V2 ? List.of(Kind.KEY, Kind.PREFIX) : List.of(Kind.values()));
+        kind = choice("accounts.keys.", hasRanges ? List.of(Kind.values()) : List.of(Kind.KEY, Kind.PREFIX));
         kind.setId("accounts-kind");
         kind.setValue(Kind.PREFIX);
         kind.setAccessibleText(texts.get("accounts.keys"));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param group what it is listed with; empty: none
  * @param kind what the cluster is for
  * @param colour marks its line and its tab
- * @param api which keys are shown; absent: found out each time
+ * @param api the keyspace that it opens on; absent: found out each time
  * @param secrets where the passwords come from
  * @param form what it takes to connect
  */
@@ -66,15 +66,17 @@ public record Connection(
 
     /** The same with what is asked for now, as far as files and words say it. */
     public Connection with(ClusterAccess access) {
+        // The v2 view of a connection has lost its separator.
+        ClusterAccess typed = access.with(ApiVersion.V3);
         ConnectForm now = new ConnectForm(
                 String.join(",", access.addressTexts()),
                 access.credentials().map(Credentials::user).orElse(""),
                 "",
                 access.tls().map(tls -> ConnectForm.Files.of(tls.files())).orElseGet(ConnectForm.Files::none),
                 ConnectForm.lines(access.addresses().reachable()),
-                access.start().isRoot() ? "" : access.start().toString(),
+                typed.start().isRoot() ? "" : typed.start().toString(),
                 access.cautions(),
-                access.separator());
+                typed.separator());
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 

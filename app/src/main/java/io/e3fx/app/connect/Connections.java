@@ -1,5 +1,7 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.launcher.client.ApiVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,43 @@ public final class Connections {
             }
         }
         return List.copyOf(next);
+    }
+
+    /**
+     * Merges the v2 tab and the v3 tab of a cluster, which earlier releases stored separately, into one tab that opens on v3.
+     * It takes the name and colour of the v2 tab if only that one was opened from a saved connection.
+     */
+    public static List<Connection> oneTabPerCluster(List<Connection> tabs) {
+        List<Connection> merged = new ArrayList<>(tabs);
+        for (Connection v2 : tabs) {
+            Optional<Connection> v3 =
+                    merged.stream().filter(other -> areOneCluster(v2, other)).findFirst();
+            if (v3.isPresent()) {
+                Connection named = v3.get().name().isEmpty() ? v2 : v3.get();
+                merged.set(
+                        merged.indexOf(v3.get()),
+                        new Connection(
+                                named.name(),
+                                named.group(),
+                                v2.kind() == Connection.Kind.PRODUCTION ? v2.kind() : named.kind(),
+                                named.colour(),
+                                v3.get().api(),
+                                named.secrets(),
+                                v3.get().form()));
+                merged.remove(v2);
+            }
+        }
+        return List.copyOf(merged);
+    }
+
+    private static boolean areOneCluster(Connection v2, Connection v3) {
+        return v2.api().equals(Optional.of(ApiVersion.V2))
+                && v3.api().equals(Optional.of(ApiVersion.V3))
+                && place(v2.form()).equals(place(v3.form()));
+    }
+
+    private static List<Object> place(ConnectForm form) {
+        return List.of(form.addresses(), form.user(), form.start(), form.cautions().contains(WriteCaution.READ_ONLY));
     }
 
     /** This name, or with a number behind it that makes it new. */

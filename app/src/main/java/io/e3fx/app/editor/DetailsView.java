@@ -4,10 +4,11 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.terminal.KeyRequests;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.Trait;
+import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final EditorActions actions;
     private final Texts texts;
     private final TtlPane ttl;
-    private final ApiVersion api;
+    private final ClusterAccess access;
     private final Supplier<RequestText> requestText;
     private final VBox content = new VBox();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -38,7 +39,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
      * Shows the model's key.
      *
      * @param ttl shows the time to live; closed with this
-     * @param api whose requests are shown
+     * @param access the connection whose requests are shown
      * @param requestText writes requests to the member that is read from
      * @param mailbox shows a key one pulse after its value, so that the two are not one long stall
      */
@@ -47,13 +48,13 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             EditorActions actions,
             Texts texts,
             TtlPane ttl,
-            ApiVersion api,
+            ClusterAccess access,
             Supplier<RequestText> requestText,
             FxMailbox mailbox) {
         this.actions = actions;
         this.texts = texts;
         this.ttl = ttl;
-        this.api = api;
+        this.access = access;
         this.requestText = requestText;
         getStyleClass().addAll("details", "edge-to-edge");
         content.getStyleClass().add("details-content");
@@ -101,7 +102,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     /** A directory of the v3 API is there with its keys: it has no time of its own. */
     private void addTime(KeyNode node) {
-        boolean hasTime = api == ApiVersion.V2 || !node.isDirectory();
+        boolean hasTime = access.has(Trait.DIRECTORIES) || !node.isDirectory();
         if (hasTime && !node.key().isRoot()) {
             ttl.show(node);
             content.getChildren().add(ttl);
@@ -110,18 +111,19 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     private void addCurl(KeyNode node) {
         RequestText text = requestText.get();
+        ApiRequests requests = ApiRequests.to(access);
         content.getChildren().add(Nodes.label(texts.get("details.curl"), "section-title", "later-section"));
         line(
                 "details.curl.get",
                 text.curl(
                         node.isDirectory()
-                                ? KeyRequests.readBelow(api, node.key())
-                                : KeyRequests.read(api, node.key())));
+                                ? requests.readBelow(node.key())
+                                : requests.read(node.key())));
         node.value()
-                .flatMap(value -> KeyRequests.save(api, node, value))
+                .flatMap(value -> requests.save(node, value))
                 .ifPresent(save -> line("details.curl.swap", text.curl(save)));
         if (node.isDirectory()) {
-            line("details.curl.watch", text.curl(KeyRequests.watch(api, node.key())));
+            line("details.curl.watch", text.curl(requests.watch(node.key())));
         }
     }
 

@@ -13,8 +13,8 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
@@ -139,7 +139,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
 
     @Override
     public void mark(Key path) {
-        if (cluster.session().access().api() == ApiVersion.V2 && path.isInHidden()) {
+        if (cluster.session().has(Trait.HIDDEN_KEYS) && path.isInHidden()) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
             page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));

@@ -4,7 +4,7 @@ import io.e3fx.app.exchange.FileContents.Naming;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.session.Trait;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Keys of a cluster as entries of a file, and back: other programs know nothing of the paths of our tree. Immutable. */
-record KeyNaming(ApiVersion api, char separator) {
+record KeyNaming(boolean hasTextPaths, char separator) {
 
     static KeyNaming of(ClusterAccess access) {
-        return new KeyNaming(access.api(), access.separator());
+        return new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator());
     }
 
     /**
@@ -75,7 +75,7 @@ record KeyNaming(ApiVersion api, char separator) {
 
     /** What keys begin with that go into what somebody calls so; without any name they are called as in the file. */
     Bytes prefix(String typed) {
-        String name = api == ApiVersion.V2 ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
+        String name = hasTextPaths ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
         return Bytes.parse(name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator);
     }
 
@@ -98,9 +98,9 @@ record KeyNaming(ApiVersion api, char separator) {
         Set<Key> directories = new LinkedHashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = prefix.concat(entry.name());
-            if (name.isEmpty() || (api == ApiVersion.V2 && !isInV2(name))) {
+            if (name.isEmpty() || (hasTextPaths && !isInV2(name))) {
                 losses.add(Loss.NAME, entry.name().toString());
-            } else if (api == ApiVersion.V2 && !entry.value().isText()) {
+            } else if (hasTextPaths && !entry.value().isText()) {
                 losses.add(Loss.BYTES, entry.name().toString());
             } else {
                 Key path = Key.of(name, separator);
@@ -116,7 +116,7 @@ record KeyNaming(ApiVersion api, char separator) {
         for (KeyNode key : keys) {
             if (!directories.contains(key.key())) {
                 nodes.add(key);
-            } else if (api == ApiVersion.V2) {
+            } else if (hasTextPaths) {
                 losses.add(Loss.ALSO_DIRECTORY, key.key().toString());
             } else {
                 nodes.add(called(key, key.key().own()));

@@ -34,11 +34,16 @@ public final class EmptyState extends VBox {
         getChildren().addAll(picture, title, sentence, buttons);
     }
 
+    /** Changes the words and keeps the buttons, one of which may have the focus. */
+    public void rephrase(String newTitle, String newSentence) {
+        title.setText(newTitle);
+        sentence.setText(newSentence);
+    }
+
     /** Says this. */
     public void say(Icon icon, String newTitle, String newSentence, Node... newButtons) {
         picture.getChildren().setAll(new IconView(icon));
-        title.setText(newTitle);
-        sentence.setText(newSentence);
+        rephrase(newTitle, newSentence);
         buttons.getChildren().setAll(newButtons);
         for (Node button : newButtons) {
             ((Region) button).setMinWidth(USE_PREF_SIZE);

@@ -37,6 +37,11 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         /** Makes a directory in this directory. */
         void newDirectory(Key directory);
 
+        /** Whether a directory can exist without keys. */
+        default boolean hasDirectories() {
+            return true;
+        }
+
         /** Removes this directory, after asking. */
         void delete(Key directory);
     }
@@ -78,6 +83,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
         Button addDirectory = Nodes.button(
                 Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
+        Nodes.show(addDirectory, actions.hasDirectories());
         HBox header = new HBox(breadcrumb, Nodes.spacer(), addDirectory, addKey, delete);
         header.getStyleClass().add("pane-header");
         header.setAlignment(Pos.CENTER_LEFT);

@@ -4,6 +4,7 @@ import io.e3fx.launcher.client.Key;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The directories that are open: by a person, and for as long as a filter shows something in them. Confined to the FX thread. */
@@ -59,10 +60,10 @@ final class ExpandedDirectories {
     }
 
     /** Closes what is in the directory no longer; a hidden one may be there although no listing has it. */
-    void closeGone(Key directory, Children children) {
+    void closeGone(Key directory, Children children, Predicate<Key> isHidden) {
         for (Key child : List.copyOf(open.in(directory))) {
             boolean isHere = children.find(child).filter(TreeEntry::isDirectory).isPresent();
-            if (!isHere && !child.isHidden()) {
+            if (!isHere && !isHidden.test(child)) {
                 open.remove(child);
                 closeBelow(child);
             }

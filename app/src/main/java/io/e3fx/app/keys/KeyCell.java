@@ -57,6 +57,9 @@ final class KeyCell extends HBox {
         /** Whether a person is told when somebody else changes it. */
         boolean isWatched(Key id);
 
+        /** Whether listings omit it. */
+        boolean isHidden(Key id);
+
         /** Whether what is dragged would land in it. */
         boolean isDropTarget(Key id);
 
@@ -236,7 +239,7 @@ final class KeyCell extends HBox {
                 shownName,
                 end.isEmpty() ? "" : texts.get("tree.line.count", end),
                 spokenTtl(texts, entry, time),
-                entry.key().isHidden() ? texts.get("tree.line.hidden") : "",
+                host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
                 texts.get("tree.line.level", now.depth() + 1),
                 host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
                 host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
@@ -283,9 +286,9 @@ final class KeyCell extends HBox {
         setAccessibleText(title + " " + rest);
     }
 
-    private static Icon glyphOf(TreeLine now) {
+    private Icon glyphOf(TreeLine now) {
         return switch (now.row()) {
-            case TreeRow.Node node when node.entry().isHidden() -> Icon.HIDDEN;
+            case TreeRow.Node node when host.isHidden(node.entry().key()) -> Icon.HIDDEN;
             case TreeRow.Node node
             when node.entry().isDirectory() ->
                 now.state() == TreeLine.State.OPEN ? Icon.DIRECTORY_OPEN : Icon.DIRECTORY;

@@ -15,15 +15,13 @@ import org.pcollections.TreePVector;
 
 /**
  * The directories that have been loaded, kept up to date by events. A directory that was not loaded is known as an
- * entry of its parent alone. Hidden entries (names beginning with an underscore) are in no listing: they are kept once
+ * entry of its parent alone. Hidden entries of v2 (names beginning with an underscore) are in no listing: they are kept once
  * they are known, until something tells that they are gone. Immutable: every change makes a new tree.
  */
 public final class KeyTree {
 
     /** So many events are remembered, to bring a directory up to date that was read from a member a bit behind. */
     static final int REMEMBERED_EVENTS = 1000;
-
-    private static final KeyTree EMPTY = new KeyTree(TreePMap.empty(), 0, TreePVector.empty());
 
     /**
      * One loaded directory.
@@ -60,8 +58,10 @@ public final class KeyTree {
     private final TreePMap<Key, Directory> directories;
     private final int keyCount;
     private final PVector<Change> recent;
+    private final boolean hasHiddenKeys;
 
-    private KeyTree(TreePMap<Key, Directory> directories, int keyCount, PVector<Change> recent) {
+    private KeyTree(TreePMap<Key, Directory> directories, int keyCount, PVector<Change> recent, boolean hasHiddenKeys) {
+        this.hasHiddenKeys = hasHiddenKeys;
         this.directories = directories;
         this.keyCount = keyCount;
         this.recent = recent;
@@ -69,7 +69,17 @@ public final class KeyTree {
 
     /** A tree of which nothing is loaded. */
     public static KeyTree empty() {
-        return EMPTY;
+        return empty(true);
+    }
+
+    /** The same for a keyspace that may or may not hide names that begin with an underscore. */
+    static KeyTree empty(boolean hasHiddenKeys) {
+        return new KeyTree(TreePMap.empty(), 0, TreePVector.empty(), hasHiddenKeys);
+    }
+
+    /** Whether listings omit this key. */
+    boolean isHidden(Key key) {
+        return hasHiddenKeys && key.isHidden();
     }
 
     /** The directory, if it was loaded. */
@@ -129,6 +139,7 @@ public final class KeyTree {
     /** The hidden entries that are known in the directory. */
     List<TreeEntry> hidden(Key directory) {
         return directory(directory)
+                .filter(_ -> hasHiddenKeys)
                 .map(loaded -> loaded.children().hidden(directory))
                 .orElse(List.of());
     }
@@ -187,7 +198,7 @@ public final class KeyTree {
 
     /** The tree as it is, but without memory of events: after a gap they no longer are all there were. */
     public KeyTree afterGap() {
-        return new KeyTree(directories, keyCount, TreePVector.empty());
+        return new KeyTree(directories, keyCount, TreePVector.empty(), hasHiddenKeys);
     }
 
     /** The tree after the event; an event that is already in a directory changes nothing there. */
@@ -230,7 +241,7 @@ public final class KeyTree {
     }
 
     /** A tree that is being changed. Confined to one method. */
-    private static final class Draft {
+    private final class Draft {
         private TreePMap<Key, Directory> directories;
         private int keyCount;
 
@@ -240,7 +251,7 @@ public final class KeyTree {
         }
 
         KeyTree tree(PVector<Change> recent) {
-            return new KeyTree(directories, keyCount, recent);
+            return new KeyTree(directories, keyCount, recent, hasHiddenKeys);
         }
 
         void put(Key path, Directory directory) {
@@ -298,7 +309,7 @@ public final class KeyTree {
             }
             for (Key path : List.copyOf(below(key))) {
                 boolean isChild = path.parent().equals(key);
-                boolean isKnown = path.isHidden()
+                boolean isKnown = isHidden(path)
                         || directory
                                 .children()
                                 .find(path)

@@ -244,6 +244,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
 
         @Override
+        public boolean isHidden(Key id) {
+            return model.treeProperty().get().isHidden(id);
+        }
+
+        @Override
         public boolean isDropTarget(Key id) {
             return dropTarget.filter(id::equals).isPresent();
         }

@@ -53,7 +53,7 @@ public final class KeyTreeViewModel {
     private final Rereads rereads;
     private final Filtering filtering;
     private final DirectoryContents contents;
-    private final ReadOnlyObjectWrapper<KeyTree> tree = new ReadOnlyObjectWrapper<>(KeyTree.empty());
+    private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
     private final TreeSelection choosing = new TreeSelection();
     private final StringProperty filter = new SimpleStringProperty("");
@@ -63,16 +63,23 @@ public final class KeyTreeViewModel {
 
     /** A tree of all keys. */
     KeyTreeViewModel(KeyAccess access, Background background, Function<Problem, String> sentences) {
-        this(Key.ROOT, access, background, sentences);
+        this(Key.ROOT, true, access, background, sentences);
     }
 
     /**
      * A tree of which nothing is loaded yet.
      *
      * @param top the directory that it shows with all below
+     * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
      * @param sentences says a problem in words
      */
-    public KeyTreeViewModel(Key top, KeyAccess access, Background background, Function<Problem, String> sentences) {
+    public KeyTreeViewModel(
+            Key top,
+            boolean hasHiddenKeys,
+            KeyAccess access,
+            Background background,
+            Function<Problem, String> sentences) {
+        tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
         this.top = top;
         this.sentences = sentences;
         loads = new DirectoryLoads(access, background, _ -> showLines(), this::loaded);
@@ -162,7 +169,7 @@ public final class KeyTreeViewModel {
         List<Key> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))
                 .toList();
-        Stream.concat(above.stream(), Stream.of(key)).filter(Key::isHidden).forEach(rereads::know);
+        Stream.concat(above.stream(), Stream.of(key)).filter(tree.get()::isHidden).forEach(rereads::know);
         above.forEach(this::open);
         select(Optional.of(key));
     }
@@ -299,7 +306,7 @@ public final class KeyTreeViewModel {
             tree.set(tree.get().missing(entry.key(), entry.modifiedIndex()));
         } else {
             tree.set(tree.get().reread(entry, entry.modifiedIndex()));
-            if (entry.isHidden()) {
+            if (tree.get().isHidden(entry.key())) {
                 rereads.know(entry.key());
             }
         }
@@ -318,7 +325,8 @@ public final class KeyTreeViewModel {
         }
         expanded.closeGone(
                 directory,
-                tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()));
+                tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()),
+                tree.get()::isHidden);
     }
 
     private void loaded(Key directory, DirectoryLoads.Loaded loaded) {

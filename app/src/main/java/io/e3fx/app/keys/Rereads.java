@@ -120,7 +120,9 @@ final class Rereads {
                     .directory(directory)
                     .map(loaded -> loaded.children().size())
                     .orElse(0);
-            if (directory.isInHidden() && size <= LARGEST_HIDDEN) {
+            boolean isInHidden = tree.get().isHidden(directory)
+                    || directory.ancestors().stream().anyMatch(tree.get()::isHidden);
+            if (isInHidden && size <= LARGEST_HIDDEN) {
                 readDirectory.accept(directory);
             }
         }

@@ -8,9 +8,9 @@ import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
@@ -106,9 +106,9 @@ public final class NewNodeDialog extends RequestDialog {
         value.setPrefRowCount(6);
         value.getStyleClass().add("code-input");
         ttl.setId("new-ttl");
-        ttl.setPromptText(text(connection.api() == ApiVersion.V3 ? "new.ttl.prompt.v3" : "new.ttl.prompt"));
+        ttl.setPromptText(text("new.ttl.prompt"));
         content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
-        boolean mayLackSlash = connection.api() == ApiVersion.V3 && connection.separator() == Key.SLASH;
+        boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
         if (isInOrder || mayLackSlash) {
             Label remark = Nodes.label(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
             remark.setWrapText(true);
@@ -169,7 +169,7 @@ public final class NewNodeDialog extends RequestDialog {
 
     private Optional<Ttl> time() {
         String typed = ttl.getText().strip();
-        Optional<Long> lease = connection.api() == ApiVersion.V3 ? Lease.id(typed) : Optional.empty();
+        Optional<Long> lease = connection.has(Trait.LEASES) ? Lease.id(typed) : Optional.empty();
         if (lease.isPresent()) {
             return Optional.of(new Ttl.OnLease(lease.get()));
         }

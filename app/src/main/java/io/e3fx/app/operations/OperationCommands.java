@@ -22,6 +22,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Result;
+import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
@@ -289,7 +290,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         host.window(),
                         paths,
                         canExtend,
-                        connection().api(),
+                        cluster.session().has(Trait.SILENT_REFRESH),
                         context,
                         (change, notice) -> changeTime(paths, change, notice))
                 .show();

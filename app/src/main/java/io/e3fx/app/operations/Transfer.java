@@ -1,6 +1,6 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.session.Session;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ public record Transfer(Kind kind, List<Route> routes) {
         TAKE_OVER;
 
         /** The kind of a copy from one connection to another. */
-        public static Kind ofCopy(Session from, Session to) {
+        public static Kind ofCopy(KeyspaceSession from, KeyspaceSession to) {
             return from.hasSameKeys(to) ? COPY : TAKE_OVER;
         }
     }

@@ -7,7 +7,6 @@ import io.e3fx.app.operations.TtlRun.Change;
 import io.e3fx.app.operations.TtlRun.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +38,14 @@ final class TtlDialog extends RequestDialog {
      *
      * @param paths what is chosen, at least one
      * @param canExtend whether any of them expires
-     * @param api in that of v3 the cluster always keeps the value and tells the watchers
+     * @param hasSilentRefresh whether the user can choose that watchers are not notified
      * @param decided told what to do
      */
     TtlDialog(
             Window owner,
             List<Key> paths,
             boolean canExtend,
-            ApiVersion api,
+            boolean hasSilentRefresh,
             PageContext context,
             BiConsumer<Change, Notice> decided) {
         super(
@@ -70,8 +69,8 @@ final class TtlDialog extends RequestDialog {
         quiet.setText(text("ttl.quiet"));
         quiet.setTooltip(new Tooltip(text("ttl.quiet.tooltip")));
         quiet.disableProperty().bind(remove.selectedProperty());
-        quiet.setSelected(api == ApiVersion.V3);
-        Nodes.show(quiet, api == ApiVersion.V2);
+        quiet.setSelected(!hasSilentRefresh);
+        Nodes.show(quiet, hasSilentRefresh);
         Label what = Nodes.label(
                 paths.size() == 1
                         ? paths.getFirst().toString()

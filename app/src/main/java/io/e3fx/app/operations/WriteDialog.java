@@ -10,8 +10,8 @@ import io.e3fx.app.operations.WriteForm.Method;
 import io.e3fx.app.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WriteResult;
-import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
@@ -33,7 +33,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** A write with v2's conditions, put together by hand; shows the request as a curl line, sends it, shows the answer. */
+/** A write with conditions, put together by hand; shows the request as a curl line, sends it, shows the answer. */
 final class WriteDialog extends RequestDialog {
 
     private static final int MOST_SHOWN = 400;
@@ -48,8 +48,8 @@ final class WriteDialog extends RequestDialog {
     private final TextField prevValue = new TextField();
     private final ComboBox<PrevExist> prevExist = new ComboBox<>();
     private final CheckBox dir = new CheckBox("dir");
-    private final CheckBox refresh = new CheckBox("refresh");
-    private final CheckBox recursive = new CheckBox("recursive");
+    private final CheckBox refresh = new CheckBox();
+    private final CheckBox recursive = new CheckBox();
     private final Label line = Nodes.label("", "command-text");
     private final Label answer = Nodes.label("", "write-answer");
 
@@ -91,6 +91,9 @@ final class WriteDialog extends RequestDialog {
         Nodes.show(answer, false);
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");
+        Nodes.show(dir, page.cluster().session().has(Trait.DIRECTORIES));
+        refresh.setText(text("write.refresh"));
+        recursive.setText(text("write.recursive"));
         HBox flags = new HBox(dir, refresh, recursive);
         flags.getStyleClass().add("write-row");
         content()
@@ -98,8 +101,8 @@ final class WriteDialog extends RequestDialog {
                 .addAll(
                         row(field(text("write.method"), method), field(text("new.path"), key)),
                         field(text("new.value"), value),
-                        row(field("ttl", ttl), field("prevExist", prevExist)),
-                        row(field("prevIndex", prevIndex), field("prevValue", prevValue)),
+                        row(field(text("write.ttl"), ttl), field(text("write.prevExist"), prevExist)),
+                        row(field(text("write.prevIndex"), prevIndex), field(text("write.prevValue"), prevValue)),
                         flags,
                         command,
                         answer);
@@ -185,7 +188,7 @@ final class WriteDialog extends RequestDialog {
                 switch (form().read()) {
                     case WriteForm.Reading.Wrong(var fault) -> text("write.fault." + fault);
                     case WriteForm.Reading.Ready(Write write) ->
-                        KeyRequests.of(page.cluster().session().access().api(), write)
+                        page.cluster().apiRequests().of(write)
                                 .map(page.cluster().requestText()::curl)
                                 .map(WriteDialog::shortened)
                                 .orElseGet(() -> text("copied.line.noRequest"));

@@ -1,9 +1,8 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.formats.ByteSpelling;
-import io.e3fx.app.terminal.KeyRequests;
+import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText.Program;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
@@ -55,13 +54,13 @@ public record CopyCommands(Page page) {
                 .selectedProperty()
                 .get()
                 .ifPresent(path -> copyAs(
-                        cluster.isDirectory(path) ? KeyRequests.readBelow(api(), path) : KeyRequests.read(api(), path),
+                        cluster.isDirectory(path) ? requests().readBelow(path) : requests().read(path),
                         program));
     }
 
     /** Puts the request for a change on the clipboard, as a line for this program. */
     public void copyAs(Write write, Program program) {
-        KeyRequests.of(api(), write)
+        requests().of(write)
                 .ifPresentOrElse(
                         request -> copyAs(request, program),
                         () -> page.host().warn(page.text("copied.line.noRequest")));
@@ -80,7 +79,7 @@ public record CopyCommands(Page page) {
         page.host().copy(text, page.text(what));
     }
 
-    private ApiVersion api() {
-        return page.cluster().session().access().api();
+    private ApiRequests requests() {
+        return page.cluster().apiRequests();
     }
 }

@@ -6,7 +6,6 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
-import io.e3fx.launcher.client.ApiVersion;
 import java.time.InstantSource;
 
 /**
@@ -27,15 +26,10 @@ public record PageContext(
         Drafts drafts,
         ValueChoices choices) {
 
-    /** The same for a page of this API: texts call an index of v2 a revision in v3. */
-    public PageContext of(ApiVersion api) {
-        return new PageContext(
-                background,
-                api == ApiVersion.V2 ? texts : texts.variant(api.toString()),
-                sentences,
-                clock,
-                drafts,
-                choices);
+    /** The same with a {@linkplain Texts#variant variant} of the texts. */
+    public PageContext variant(String name) {
+        Texts variant = texts.variant(name);
+        return new PageContext(background, variant, new ProblemTexts(variant::get), clock, drafts, choices);
     }
 
     /** The part that views of values need. */

@@ -3,8 +3,9 @@ package io.e3fx.app.page;
 import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Session;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
@@ -16,7 +17,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 public interface ShownCluster {
 
     /** The connection. */
-    Session session();
+    KeyspaceSession session();
 
     /** Reads and writes keys, and keeps a journal of the writes for undo. */
     KeyAccess access();
@@ -47,6 +48,11 @@ public interface ShownCluster {
     /** Writes requests to {@link #endpoint} as lines for a shell. */
     default RequestText requestText() {
         return RequestText.to(session().access(), endpoint());
+    }
+
+    /** The requests for operations on this page's keys. */
+    default ApiRequests apiRequests() {
+        return ApiRequests.to(session().access());
     }
 
     /** Whether there is a directory of this name, as far as the tree knows. */

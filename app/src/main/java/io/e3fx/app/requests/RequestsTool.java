@@ -8,6 +8,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.LoggedRequest;
+import io.e3fx.app.session.RawRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -24,6 +25,7 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
 
     private final Page page;
     private final JournaledKeys keys;
+    private final RawRequests sender;
     private final RequestsPane pane;
 
     /**
@@ -32,9 +34,10 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
      * @param requests what was sent
      * @param keys remember what a request changes
      */
-    public RequestsTool(Page page, RequestsViewModel requests, JournaledKeys keys) {
+    public RequestsTool(Page page, RequestsViewModel requests, JournaledKeys keys, RawRequests sender) {
         this.page = page;
         this.keys = keys;
+        this.sender = sender;
         this.pane = new RequestsPane(requests, page.context().texts(), this);
     }
 
@@ -82,7 +85,7 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
         PageContext context = page.context();
         return new RequestRunDialog(
                 page.host().window(),
-                request -> keys.run(request, page.cluster().session()::run),
+                request -> keys.run(request, sender::run),
                 this::askBefore,
                 context.background(),
                 context.texts(),

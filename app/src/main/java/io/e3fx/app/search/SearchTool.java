@@ -9,7 +9,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.Session;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
         this.page = page;
         this.operations = operations;
         PageContext context = page.context();
-        Session session = page.cluster().session();
+        KeyspaceSession session = page.cluster().session();
         SearchViewModel model = new SearchViewModel(
                 session.scan(), page.cluster().keys().top(), session.access().separator(), context.background());
         view = new SearchView(model, context.texts(), context.sentences(), this, context.clock());

@@ -4,55 +4,52 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
 import java.util.Optional;
 
-/** Finds out by which API a cluster is best shown. Stateless. */
+/** Finds the keyspace that a cluster opens on. Stateless. */
 public final class ApiSearch {
 
-    /** The result of the search. */
-    public sealed interface Result {
-
-        /** The cluster answers. */
-        record Found(ApiVersion api) implements Result {}
-
-        /** The cluster answers by neither API. */
-        record None(Problem problem) implements Result {}
+    /** What an API reveals, in ascending order of how likely it is in use. */
+    private enum Use {
+        UNAVAILABLE,
+        EMPTY,
+        PROTECTED,
+        HAS_KEYS
     }
 
     private ApiSearch() {}
 
-    /** Finds v2, unless it is off, or has no keys while v3 has some. Waits for the answers. */
-    public static Result of(ClusterAccess access) throws InterruptedException {
-        Answer v2 = ask(access.with(ApiVersion.V2));
-        if (v2 instanceof Answer.Serves(boolean hasKeys) && hasKeys) {
-            return new Result.Found(ApiVersion.V2);
+    /**
+     * Finds v3, unless the cluster has no v3 API, or has v2 keys and no v3 keys. An API that rejects the user ranks between an
+     * empty one and one with keys. Blocks.
+     *
+     * @return absent if neither API responds
+     */
+    public static Optional<ApiVersion> of(ClusterAccess access) throws InterruptedException {
+        Use v2 = use(access.with(ApiVersion.V2), true);
+        Use v3 = use(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
+        if (v2.compareTo(v3) > 0) {
+            return Optional.of(ApiVersion.V2);
         }
-        Answer v3 = ask(access.with(ApiVersion.V3));
-        if (v3 instanceof Answer.Serves(boolean hasKeys) && (hasKeys || !(v2 instanceof Answer.Serves))) {
-            return new Result.Found(ApiVersion.V3);
-        }
-        return v2 instanceof Answer.Not(Problem problem) ? new Result.None(problem) : new Result.Found(ApiVersion.V2);
+        return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
     }
 
-    private sealed interface Answer {
-        record Serves(boolean hasKeys) implements Answer {}
-
-        record Not(Problem problem) implements Answer {}
-    }
-
-    private static Answer ask(ClusterAccess access) throws InterruptedException {
-        try (ClusterClient client = access.client(access.options())) {
-            Optional<KeyNode> first = FirstChild.of(client, access.start());
-            return new Answer.Serves(first.isPresent());
+    /** A listing of v3 keys walks etcd's index, so it is skipped where it cannot change the result. */
+    private static Use use(ClusterAccess access, boolean looksForKeys) throws InterruptedException {
+        try (ClusterClient client = Clients.open(access, access.options())) {
+            if (looksForKeys) {
+                return FirstChild.of(client, access.start()).isPresent() ? Use.HAS_KEYS : Use.EMPTY;
+            }
+            var _ = client.newestIndex(access.start());
+            return Use.EMPTY;
         } catch (RefusedException refused) {
-            // The API is on, and wants a user.
-            return refused.error().is(ErrorCode.UNAUTHORIZED) || refused.error().is(ErrorCode.KEY_NOT_FOUND)
-                    ? new Answer.Serves(false)
-                    : new Answer.Not(Problem.of(refused));
-        } catch (EtcdException failure) {
-            return new Answer.Not(Problem.of(failure));
+            if (refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
+                return Use.EMPTY;
+            }
+            return refused.error().is(ErrorCode.UNAUTHORIZED) ? Use.PROTECTED : Use.UNAVAILABLE;
+        } catch (EtcdException _) {
+            return Use.UNAVAILABLE;
         }
     }
 }

@@ -4,7 +4,6 @@ import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
@@ -12,8 +11,6 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -125,6 +122,12 @@ public record ClusterAccess(
         return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator);
     }
 
+    /** The start directory; in the v2 API always a path with slashes. */
+    @Override
+    public Key start() {
+        return api == ApiVersion.V2 ? path(start.toString()) : start;
+    }
+
     /** The separator of the names in keys; in the v2 API always a slash. */
     @Override
     public char separator() {
@@ -139,13 +142,17 @@ public record ClusterAccess(
                 : key;
     }
 
+    /** Whether this is true of the keyspace. */
+    public boolean has(Trait trait) {
+        return Trait.of(api).contains(trait);
+    }
+
     /** The user and the address, in short. */
     public String title() {
         String address = endpoints.getFirst().authority();
         String place =
                 start.isRoot() ? address : address + (start.bytes().indexOf(Key.SLASH, 0) == 0 ? "" : "/") + start;
-        String whole = credentials.map(who -> who.user() + "@" + place).orElse(place);
-        return api == ApiVersion.V2 ? whole : whole + " " + api;
+        return credentials.map(who -> who.user() + "@" + place).orElse(place);
     }
 
     /** The endpoints as the settings keep them. */
@@ -153,14 +160,13 @@ public record ClusterAccess(
         return endpoints.stream().map(Endpoint::toString).toList();
     }
 
-    /** Equal for connections with the same endpoints, user, keys and right to write. */
+    /** Equal for connections that share a tab: the same endpoints, user, start, separator and permission to write. */
     public Object identity() {
         return List.of(
                 endpoints,
                 credentials.map(Credentials::user),
                 start,
-                api,
-                separator(),
+                separator,
                 cautions.contains(WriteCaution.READ_ONLY));
     }
 
@@ -169,7 +175,7 @@ public record ClusterAccess(
      * {@code /app/}, but not {@code /app}.
      */
     String startToAsk() {
-        return start.bytes().text() + "/";
+        return start().bytes().text() + "/";
     }
 
     /** How the clients of one connection ask: the cluster that answers first is theirs. */
@@ -200,14 +206,6 @@ public record ClusterAccess(
             return ConnectionWriteRule.State.READ_ONLY;
         }
         return api == ApiVersion.V2 ? ConnectionWriteRule.State.ALLOWED : ConnectionWriteRule.State.UNKNOWN;
-    }
-
-    /** A client of its API. */
-    ClusterClient client(ClientOptions options) {
-        return switch (api) {
-            case V2 -> new V2Client(endpoints, options);
-            case V3 -> new V3Client(endpoints, options);
-        };
     }
 
     /**

@@ -41,7 +41,7 @@ public final class ClusterAccounts {
      * @return the refusal; absent when the user is let in
      */
     public static Optional<Problem> refusal(ClusterAccess access) throws InterruptedException {
-        try (ClusterClient client = access.client(access.options())) {
+        try (ClusterClient client = Clients.open(access, access.options())) {
             var _ = FirstChild.of(client, access.start());
             return Optional.empty();
         } catch (EtcdException failure) {

@@ -82,7 +82,7 @@ public final class ConnectionCheck {
         if (address.isEmpty() || !connect(address.get()) || !shakeHands(address.get())) {
             return result;
         }
-        try (V2Client client = new V2Client(List.of(endpoint), access.options().withLimits(limits()))) {
+        try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
             Optional<String> version = version(client);
             if (version.isPresent() && keys(client, version.get())) {
                 members();
@@ -149,7 +149,7 @@ public final class ConnectionCheck {
 
     /** For a port that serves only gRPC. The version is empty if only root may read it. */
     private Optional<String> grpcVersion() throws InterruptedException {
-        try (V3Client client = new V3Client(List.of(endpoint), access.options().withLimits(limits()))) {
+        try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
             return Optional.of(client.maintenance().status(endpoint).version());
         } catch (RefusedException e) {
             return e.error().is(ErrorCode.UNAUTHORIZED) ? Optional.of("") : Optional.empty();
@@ -205,8 +205,7 @@ public final class ConnectionCheck {
 
     private boolean keys(V2Client client, String version) throws InterruptedException {
         begin();
-        ApiVersion api =
-                ApiSearch.of(access) instanceof ApiSearch.Result.Found(ApiVersion found) ? found : ApiVersion.V2;
+        ApiVersion api = ApiSearch.of(access).orElse(ApiVersion.V2);
         result = result.with(api);
         return switch (api) {
             case V2 -> keysOfV2(client, version);
@@ -216,7 +215,7 @@ public final class ConnectionCheck {
 
     private boolean keysOfV3() throws InterruptedException {
         ClusterAccess v3 = access.with(ApiVersion.V3);
-        try (ClusterClient client = v3.client(v3.options().withLimits(limits()))) {
+        try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
             var _ = client.confirm();
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
             begin();
@@ -281,7 +280,7 @@ public final class ConnectionCheck {
     private void members() throws InterruptedException {
         begin();
         ClusterAccess found = access.with(result.api().orElse(ApiVersion.V2));
-        try (ClusterClient client = found.client(found.options().withLimits(limits()))) {
+        try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
             List<Member> members =
                     client.members().value().stream().limit(MOST_MEMBERS).toList();
             String answering = client.stats().value().id();

@@ -56,6 +56,7 @@ final class MemberPoll implements Runnable {
     private final Map<String, Instant> downSince = new HashMap<>();
     private List<Member> known = List.of();
     private Endpoint lastEndpoint;
+    private boolean isPaused;
 
     /**
      * Creates it.
@@ -85,6 +86,7 @@ final class MemberPoll implements Runnable {
             List<?> before = List.of();
             int quietRounds = 0;
             while (!Thread.currentThread().isInterrupted()) {
+                awaitResumed();
                 ClusterView view = ask();
                 sink.accept(view);
                 List<?> now = List.of(view.etcdIndex(), standings(view));
@@ -96,6 +98,18 @@ final class MemberPoll implements Runnable {
             Thread.currentThread().interrupt();
         } catch (RejectedExecutionException _) {
             // The session was closed in the middle of a round.
+        }
+    }
+
+    /** Pauses after the current round, or resumes. May be called by any thread. */
+    synchronized void setPaused(boolean shallPause) {
+        isPaused = shallPause;
+        notifyAll();
+    }
+
+    private synchronized void awaitResumed() throws InterruptedException {
+        while (isPaused) {
+            wait();
         }
     }
 

@@ -10,7 +10,6 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyHistory;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -31,7 +30,7 @@ import java.util.function.Consumer;
  * One connection to a cluster: its keys, its watch and the state of its members. Owns its threads and ends them at
  * {@link #close()}. Thread-safe.
  */
-public final class Session implements AutoCloseable {
+public final class Session implements KeyspaceSession, RawRequests {
 
     private static final Duration POLL_CONNECT = Duration.ofMillis(700);
     private static final Duration POLL_ANSWER = Duration.ofMillis(1500);
@@ -61,44 +60,72 @@ public final class Session implements AutoCloseable {
             Consumer<? super ClusterView> members,
             Consumer<? super LoggedRequest> requests,
             InstantSource clock) {
+        this(access, feed, members, requests, _ -> {}, clock);
+    }
+
+    /** The same, with a listener for the standings that each poll of the members finds. */
+    Session(
+            ClusterAccess access,
+            Consumer<? super WatchUpdate> feed,
+            Consumer<? super ClusterView> members,
+            Consumer<? super LoggedRequest> requests,
+            Consumer<Map<Endpoint, Standing>> standings,
+            InstantSource clock) {
         this.access = access;
         this.cluster = new ClusterIdentity(access.startToAsk());
         this.writeRule = new ConnectionWriteRule(access.writing(), this::client);
         ClientOptions options = access.options(cluster).withWriting(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
-        this.client = access.client(options.withListener(actions));
+        this.client = Clients.open(access, options.withListener(actions));
         this.pollClient =
-                access.client(options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+                Clients.open(access, options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same
-                : new V2Client(
+                : Clients.v2(
                         access.endpoints(),
                         access.anyCluster().withWriting(writeRule).withListener(actions));
         this.executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("session-", 0).factory());
         this.watch = new WatchLoop(client, access.start(), feed, clock);
         this.keys = new EtcdKeys(client, access, cluster, watch::restart);
-        this.poll = new MemberPoll(pollClient, access, executor, clock, members, this::use);
+        this.poll = new MemberPoll(pollClient, access, executor, clock, members, standings.andThen(this::use));
     }
 
-    /** The ID of the cluster, with the API for v3, whose keys are others; absent before the first answer. */
+    @Override
     public Optional<String> clusterId() {
-        return cluster.id().map(id -> access.api() == ApiVersion.V2 ? id : id + "-" + access.api());
+        return clusterId(access.api());
     }
 
-    /** Whether both reach one keyspace. Separate clusters with default flags have equal IDs, so an endpoint must match too. */
-    public boolean hasSameKeys(Session other) {
-        return clusterId().equals(other.clusterId())
-                && !Collections.disjoint(client.endpoints(), other.client.endpoints());
+    /** The stored ID of one of this cluster's keyspaces. */
+    Optional<String> clusterId(ApiVersion api) {
+        return cluster.id().map(id -> api == ApiVersion.V2 ? id : id + "-" + api);
     }
 
-    /** The current revision, by a linearizable read; absent for the v2 API. Blocks. */
+    /** The endpoints that are in use. */
+    List<Endpoint> endpoints() {
+        return client.endpoints();
+    }
+
+    /** Resumes or pauses the poll of the members. */
+    void setPolling(boolean isPolling) {
+        poll.setPaused(!isPolling);
+    }
+
+    /** Separate clusters with default flags have equal IDs, so an endpoint must match too. */
+    @Override
+    public boolean hasSameKeys(KeyspaceSession other) {
+        return other instanceof Session session
+                && clusterId().equals(other.clusterId())
+                && !Collections.disjoint(client.endpoints(), session.client.endpoints());
+    }
+
+    @Override
     public Result<OptionalLong> revision() throws InterruptedException {
         return Result.of(() -> access.api() == ApiVersion.V3 ? client.confirm().etcdIndex() : OptionalLong.empty());
     }
 
-    /** The rule that allows or refuses writes. */
+    @Override
     public ConnectionWriteRule writeRule() {
         return writeRule;
     }
@@ -107,15 +134,17 @@ public final class Session implements AutoCloseable {
         return client;
     }
 
-    /** The settings of the connection. */
+    @Override
     public ClusterAccess access() {
         return access;
     }
 
-    /**
-     * Sends a request as it is, and waits for its answer. It is sent to another member only when it surely was not done, or
-     * is a read; interruption gives it up.
-     */
+    @Override
+    public Optional<RawRequests> rawRequests() {
+        return Optional.of(this);
+    }
+
+    @Override
     public RunResult run(RawRequest request) {
         long began = System.nanoTime();
         try {
@@ -135,72 +164,54 @@ public final class Session implements AutoCloseable {
         return reply.isPresent() ? reply.get() : http.send(request);
     }
 
-    /** Whether the other API has keys, too. Waits for the answer. */
-    public boolean servesOtherApi() {
-        if (access.api() == ApiVersion.V2) {
-            return true;
-        }
-        try {
-            var _ = http.members();
-            return true;
-        } catch (RefusedException _) {
-            return true;
-        } catch (EtcdException _) {
-            return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** Reads and writes. */
+    @Override
     public KeyAccess keys() {
         return keys;
     }
 
-    /** The history of the keys; absent where the API has none. */
+    @Override
     public Optional<PastKeys> past() {
         return client instanceof KeyHistory history ? Optional.of(new PastKeys(keys, history)) : Optional.empty();
     }
 
-    /** Reads whole directories, also those that nobody has opened. */
+    @Override
     public KeyScan scan() {
         return new KeyScan(keys, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
     }
 
-    /** The maintenance of the members' data; absent where the API has none. */
+    @Override
     public Optional<ClusterMaintenance> maintenance() {
         return client instanceof V3Client doing && pollClient instanceof V3Client asking
                 ? Optional.of(new ClusterMaintenance(doing.maintenance(), asking.maintenance()))
                 : Optional.empty();
     }
 
-    /** The leases; absent where the API has none. */
+    @Override
     public Optional<ClusterLeases> leases() {
         return client instanceof V3Client actions && pollClient instanceof V3Client polls
                 ? Optional.of(new ClusterLeases(actions.leases(), polls.leases()))
                 : Optional.empty();
     }
 
-    /** The users and roles. */
-    public ClusterAccounts accounts() {
-        return new ClusterAccounts(
-                client.accounts(), pollClient.accounts(), access.credentials().map(Credentials::user));
+    @Override
+    public Optional<ClusterAccounts> accounts() {
+        return Optional.of(new ClusterAccounts(
+                client.accounts(), pollClient.accounts(), access.credentials().map(Credentials::user)));
     }
 
-    /** Begins to watch and to ask the members. */
+    @Override
     public void start() {
         executor.execute(watch);
         executor.execute(poll);
     }
 
-    /** Takes up the watch again, perhaps at another member. */
+    @Override
     public void reconnect() {
         watch.restart();
     }
 
     /** Asks members that are out of touch with the leader only when all are, because their answers are old. */
-    private void use(Map<Endpoint, Standing> standings) {
+    void use(Map<Endpoint, Standing> standings) {
         List<Endpoint> inTouch = standings.entrySet().stream()
                 .filter(entry -> entry.getValue().isInTouch())
                 .map(Map.Entry::getKey)

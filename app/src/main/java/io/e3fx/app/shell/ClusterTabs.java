@@ -4,10 +4,12 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -22,10 +24,9 @@ final class ClusterTabs implements AutoCloseable {
      * What a tab is for.
      *
      * @param key what tells clusters apart
-     * @param page makes its page
      * @param connection finds it the next time; absent: it is found otherwise
      */
-    private record Place(Object key, Supplier<Workspace> page, Optional<Connection> connection) {}
+    private record Place(Object key, Optional<Connection> connection) {}
 
     private final TabPane pane = new TabPane();
     private final Tab welcome;
@@ -48,30 +49,44 @@ final class ClusterTabs implements AutoCloseable {
         return pane.getSelectionModel().selectedItemProperty();
     }
 
+    /** The page that is shown; absent on the first page. */
+    ObservableValue<Optional<Workspace>> workspaceProperty() {
+        return selectedProperty()
+                .flatMap(Tab::contentProperty)
+                .flatMap(content -> content instanceof ClusterPages pages ? pages.shownProperty() : null)
+                .map(Optional::of)
+                .orElse(Optional.empty());
+    }
+
     /** The cluster that is shown. */
-    Optional<Workspace> workspace() {
-        return workspace(pane.getSelectionModel().getSelectedItem());
+    Optional<ClusterPages> selected() {
+        return pages(pane.getSelectionModel().getSelectedItem());
     }
 
     /** The clusters that are open, in the order of their tabs. */
-    List<Workspace> workspaces() {
-        return pane.getTabs().stream().flatMap(tab -> workspace(tab).stream()).toList();
+    List<ClusterPages> all() {
+        return pane.getTabs().stream().flatMap(tab -> pages(tab).stream()).toList();
     }
 
-    /** What the tab of this cluster says; nothing when it is closed. */
+    /** The title of this cluster's tab, with the API if the cluster has both; empty when it is closed. */
     String title(ShownCluster cluster) {
-        return pane.getTabs().stream()
-                .filter(tab -> workspace(tab)
-                        .filter(page -> page.cluster().equals(cluster))
-                        .isPresent())
-                .map(Tab::getText)
-                .findFirst()
-                .orElse("");
+        for (Tab tab : pane.getTabs()) {
+            if (page(tab, cluster).isPresent()) {
+                boolean hasBoth = pages(tab).orElseThrow().hasOther();
+                return hasBoth ? tab.getText() + " " + cluster.session().access().api() : tab.getText();
+            }
+        }
+        return "";
     }
 
-    /** Shows the tab of this page. */
-    void show(Workspace page) {
-        pane.getTabs().stream().filter(tab -> page.equals(tab.getContent())).forEach(pane.getSelectionModel()::select);
+    /** Shows the tab and the keyspace of this page. */
+    void show(ShownCluster cluster) {
+        for (Tab tab : pane.getTabs()) {
+            page(tab, cluster).ifPresent(page -> {
+                pages(tab).orElseThrow().show(page);
+                pane.getSelectionModel().select(tab);
+            });
+        }
     }
 
     /** Whether the first page is shown. */
@@ -79,24 +94,19 @@ final class ClusterTabs implements AutoCloseable {
         return welcome.isSelected();
     }
 
-    /** How the clusters that are open are found the next time, from left to right. */
+    /** How the open clusters are found the next time, each with the keyspace that it shows, from left to right. */
     List<Connection> connections() {
-        return pane.getTabs().stream()
-                .map(Tab::getUserData)
-                .flatMap(data -> data instanceof Place place ? place.connection().stream() : null)
-                .toList();
+        return pane.getTabs().stream().flatMap(tab -> connection(tab).stream()).toList();
     }
 
     /** How the cluster that is shown is found the next time. */
     Optional<Connection> connection() {
-        return pane.getSelectionModel().getSelectedItem().getUserData() instanceof Place place
-                ? place.connection()
-                : Optional.empty();
+        return connection(pane.getSelectionModel().getSelectedItem());
     }
 
-    /** Does this when tabs come or go. */
+    /** Does this when tabs come or go, or another page is shown. */
     Subscription onChange(Runnable action) {
-        return pane.getTabs().subscribe(action);
+        return pane.getTabs().subscribe(action).and(workspaceProperty().subscribe((_, _) -> action.run()));
     }
 
     /** Shows the first page. */
@@ -105,14 +115,13 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /**
-     * Shows a cluster: in the tab that it has, or in one that is made for it.
+     * Shows a keyspace of a cluster: in the tab that the cluster has, or in a new one.
      *
-     * @param key what tells clusters apart
      * @param connection finds it the next time, if that is so
      */
-    void open(String title, Object key, Supplier<Workspace> page, Optional<Connection> connection) {
+    void open(String title, ClusterAccess access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
         Optional<Tab> open =
-                pane.getTabs().stream().filter(tab -> isFor(tab, key)).findFirst();
+                pane.getTabs().stream().filter(tab -> isFor(tab, access)).findFirst();
         Tab tab = open.orElseGet(() -> new Tab(title));
         if (open.isEmpty()) {
             tab.setGraphic(connection
@@ -121,80 +130,54 @@ final class ClusterTabs implements AutoCloseable {
                     .<Node>map(ConnectionsView::mark)
                     .orElseGet(() -> new IconView(Icon.CLUSTER)));
             tab.setOnClosed(_ -> closeContent(tab));
-            fill(tab, new Place(key, page, connection));
+            tab.setUserData(new Place(access.identity(), connection));
+            tab.setContent(pages.get());
             pane.getTabs().add(tab);
         }
+        pages(tab).orElseThrow().show(access.api());
         pane.getSelectionModel().select(tab);
     }
 
     /**
-     * Shows a cluster that there is only one of: in the tab of this title, if there is one, though it may have moved. A page
-     * that does not follow the cluster there gives way to a new one.
+     * Shows a cluster that there is only one of in the tab of this title, though it may have moved. Pages that do not follow
+     * the cluster there are replaced.
+     *
+     * @return false if there is no such tab
      */
-    void openOnly(String title, Object key, Supplier<Workspace> page) {
-        Place place = new Place(key, page, Optional.empty());
-        pane.getTabs().stream()
-                .filter(tab -> title.equals(tab.getText()))
-                .findFirst()
-                .ifPresentOrElse(
-                        tab -> {
-                            ConnectionStatus now = workspace(tab)
-                                    .orElseThrow()
-                                    .cluster()
-                                    .statusProperty()
-                                    .get();
-                            boolean isHere = isFor(tab, key) && !now.isOfOtherCluster();
-                            if (!isHere && now.state() != ConnectionStatus.State.LIVE) {
-                                fill(tab, place);
-                            }
-                            pane.getSelectionModel().select(tab);
-                        },
-                        () -> open(title, key, page, Optional.empty()));
+    boolean showAgain(String title, ClusterAccess access, Function<ClusterAccess, ClusterPages> pages) {
+        Optional<Tab> open = find(title);
+        open.ifPresent(tab -> {
+            ClusterPages old = pages(tab).orElseThrow();
+            ConnectionStatus now = old.shown().cluster().statusProperty().get();
+            boolean isHere = isFor(tab, access) && !now.isOfOtherCluster();
+            if (!isHere && now.state() != ConnectionStatus.State.LIVE) {
+                old.close();
+                tab.setUserData(new Place(access.identity(), Optional.empty()));
+                tab.setContent(pages.apply(access.with(old.access().api())));
+            }
+            pane.getSelectionModel().select(tab);
+        });
+        return open.isPresent();
     }
 
-    /** Shows the cluster that answers now in the tab that is shown. */
-    void renewSelected() {
-        if (pane.getSelectionModel().getSelectedItem().getUserData() instanceof Place place) {
-            renewSelected(place.page(), place.connection());
-        }
-    }
-
-    /** Shows another page for the same in the tab that is shown, and finds it by this connection the next time. */
-    void renewSelected(Supplier<Workspace> page, Optional<Connection> connection) {
+    /** Replaces all pages of the tab that is shown. */
+    void renewSelected(Supplier<ClusterPages> pages) {
         Tab tab = pane.getSelectionModel().getSelectedItem();
-        if (tab.getUserData() instanceof Place place) {
-            fill(tab, new Place(place.key(), page, connection));
-        }
-    }
-
-    private static void fill(Tab tab, Place place) {
         closeContent(tab);
-        tab.setUserData(place);
-        tab.setContent(place.page().get());
-    }
-
-    private static boolean isFor(Tab tab, Object key) {
-        return tab.getUserData() instanceof Place place && place.key().equals(key);
+        tab.setContent(pages.get());
     }
 
     /** Closes the tab that is shown, unless it is the first page. */
     void closeSelected() {
         Tab tab = pane.getSelectionModel().getSelectedItem();
         if (tab.isClosable()) {
-            pane.getTabs().remove(tab);
-            closeContent(tab);
+            close(tab);
         }
     }
 
     /** Closes the tab of this title, if there is one. */
     void close(String title) {
-        pane.getTabs().stream()
-                .filter(tab -> tab.isClosable() && title.equals(tab.getText()))
-                .findFirst()
-                .ifPresent(tab -> {
-                    pane.getTabs().remove(tab);
-                    closeContent(tab);
-                });
+        find(title).ifPresent(this::close);
     }
 
     @Override
@@ -202,11 +185,39 @@ final class ClusterTabs implements AutoCloseable {
         pane.getTabs().forEach(ClusterTabs::closeContent);
     }
 
-    static Optional<Workspace> workspace(Tab tab) {
-        return tab != null && tab.getContent() instanceof Workspace page ? Optional.of(page) : Optional.empty();
+    private void close(Tab tab) {
+        pane.getTabs().remove(tab);
+        closeContent(tab);
+    }
+
+    private Optional<Tab> find(String title) {
+        return pane.getTabs().stream()
+                .filter(tab -> tab.isClosable() && title.equals(tab.getText()))
+                .findFirst();
+    }
+
+    private static boolean isFor(Tab tab, ClusterAccess access) {
+        return tab.getUserData() instanceof Place place && place.key().equals(access.identity());
+    }
+
+    private static Optional<Connection> connection(Tab tab) {
+        return tab.getUserData() instanceof Place place
+                ? place.connection().map(from -> from.with(pages(tab).orElseThrow().access()))
+                : Optional.empty();
+    }
+
+    private static Optional<ClusterPages> pages(Tab tab) {
+        return tab != null && tab.getContent() instanceof ClusterPages pages ? Optional.of(pages) : Optional.empty();
+    }
+
+    private static Optional<Workspace> page(Tab tab, ShownCluster cluster) {
+        return pages(tab).stream()
+                .flatMap(pages -> pages.all().stream())
+                .filter(page -> page.cluster().equals(cluster))
+                .findFirst();
     }
 
     private static void closeContent(Tab tab) {
-        workspace(tab).ifPresent(Workspace::close);
+        pages(tab).ifPresent(ClusterPages::close);
     }
 }

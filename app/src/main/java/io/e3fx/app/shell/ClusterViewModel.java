@@ -18,11 +18,11 @@ import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.requests.RequestsViewModel;
-import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.Session;
+import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.tabs.KeyTabsViewModel;
 import io.e3fx.app.tabs.TabsSync;
@@ -43,7 +43,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     private final MemberActions memberActions;
-    private final Session session;
+    private final KeyspaceSession session;
     private final TasksViewModel tasks;
     private final ChangesViewModel changes;
     private final KeyTreeViewModel keys;
@@ -60,8 +60,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             new ReadOnlyObjectWrapper<>(ConnectionStatus.CONNECTING);
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** A connection to the cluster to a cluster, taken up by {@link #start()}. */
-    ClusterViewModel(ClusterAccess access, MemberActions memberActions, PageContext context) {
+    /** Opens the session; {@link #start()} connects it. */
+    ClusterViewModel(KeyspaceSession.Opener opener, MemberActions memberActions, PageContext context) {
         this.memberActions = memberActions;
         members = new MembersViewModel(memberActions);
         requests = new RequestsViewModel(this::memberName);
@@ -69,7 +69,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<WatchUpdate> updates = FxBatch.calm(mailbox, this::acceptFeeds);
         FxBatch<ClusterView> views = new FxBatch<>(mailbox, members::accept);
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
-        session = new Session(access, updates::add, views::add, sent::add, context.clock());
+        session = opener.open(updates::add, views::add, sent::add);
         leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), context.clock()));
         logs = memberActions instanceof LocalMembers here
                 ? Optional.of(new LogsViewModel(here.local(), context.background()))
@@ -77,7 +77,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         tasks = new TasksViewModel(context.background(), context.clock());
         changes =
                 new ChangesViewModel(session.keys(), tasks, context.background(), context.clock(), this::acceptSilent);
-        keys = new KeyTreeViewModel(access.start(), access(), context.background(), context.sentences());
+        keys = new KeyTreeViewModel(
+                session.access().start(),
+                session.has(Trait.HIDDEN_KEYS),
+                access(),
+                context.background(),
+                context.sentences());
         editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
         onFeeds(editor::accept);
         tabs = new KeyTabsViewModel(editor::draftKeys);
@@ -85,7 +90,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
-    public Session session() {
+    public KeyspaceSession session() {
         return session;
     }
 
@@ -205,6 +210,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     /** A change of ours that no watch of the root tells. */
     private void acceptSilent(Event event) {
+        if (!session.has(Trait.HIDDEN_KEYS) && !session.has(Trait.SILENT_REFRESH)) {
+            return;
+        }
         keys.acceptSilent(event);
         listeners.forEach(listener -> listener.accept(List.of(new WatchUpdate.Changed(event))));
     }

@@ -11,7 +11,6 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.ApiSearch;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.launcher.client.ApiVersion;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -201,8 +200,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     /** What it takes to connect, with the API that it is best shown by; absent when there is no connection. */
     private static Optional<ClusterAccess> search(Connection connection) throws InterruptedException {
         Optional<ClusterAccess> access = access(connection);
-        return access.isPresent() && ApiSearch.of(access.get()) instanceof ApiSearch.Result.Found(ApiVersion api)
-                ? access.map(found -> found.with(connection.api().orElse(api)))
+        return access.isPresent()
+                ? ApiSearch.of(access.get()).map(api -> access.get().with(connection.api().orElse(api)))
                 : Optional.empty();
     }
 

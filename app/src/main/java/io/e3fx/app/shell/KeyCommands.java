@@ -17,7 +17,7 @@ import io.e3fx.app.search.GoToDialog;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.session.Trait;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -55,12 +55,14 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history.register(table);
         new CopyCommands(page).register(table);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.chosenDirectory()))
-                .on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.chosenDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.chosenDirectory()))
                 .on(AppCommand.DELETE, operations::deleteChosen)
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.GO_TO, () -> new GoToDialog(page, bookmarks, access, this::find).show())
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
+        if (hasDirectories()) {
+            table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.chosenDirectory()));
+        }
     }
 
     @Override
@@ -80,11 +82,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public void newDirectory(Key directory) {
-        if (api() == ApiVersion.V2) {
-            create(NewNodeDialog.Kind.DIRECTORY, directory);
-        } else {
-            newKey(directory);
-        }
+        create(NewNodeDialog.Kind.DIRECTORY, directory);
+    }
+
+    @Override
+    public boolean hasDirectories() {
+        return cluster.session().has(Trait.DIRECTORIES);
     }
 
     @Override
@@ -111,10 +114,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private void refresh() {
         cluster.keys().reloadAll();
         cluster.editor().reload();
-    }
-
-    private ApiVersion api() {
-        return cluster.session().access().api();
     }
 
     /** Writes keys to look at, below directories of their own. */

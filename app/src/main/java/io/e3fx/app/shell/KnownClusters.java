@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.tabs.OpenTabs;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param tabs the keys that were open, by the cluster's ID, the last cluster first
  * @param production addresses of clusters that others depend on, the last one that was marked first
  * @param marks the keys and directories that were marked, by the cluster's ID, the cluster of the last mark first
+ * @param leftOnV2 first addresses of the clusters that the user switched to v2, the last one first
  */
 public record KnownClusters(
         List<Connection> connections,
@@ -26,7 +28,8 @@ public record KnownClusters(
         List<String> recent,
         Map<String, OpenTabs> tabs,
         List<String> production,
-        Map<String, Marks> marks) {
+        Map<String, Marks> marks,
+        List<String> leftOnV2) {
 
     /**
      * What is marked in one cluster. Immutable.
@@ -60,21 +63,32 @@ public record KnownClusters(
         tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
         production = List.copyOf(production);
         marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
+        leftOnV2 = List.copyOf(leftOnV2);
     }
 
     /** None. */
     static KnownClusters none() {
-        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of());
+        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), List.of());
     }
 
     /** With these connections kept. */
     KnownClusters with(List<Connection> kept) {
-        return new KnownClusters(kept, open, recent, tabs, production, marks);
+        return new KnownClusters(kept, open, recent, tabs, production, marks, leftOnV2);
     }
 
     /** With these pages open. */
     KnownClusters withOpen(List<Connection> pages) {
-        return new KnownClusters(connections, pages, recent, tabs, production, marks);
+        return new KnownClusters(connections, pages, recent, tabs, production, marks, leftOnV2);
+    }
+
+    /** With the keyspace that the user selected at this address. */
+    KnownClusters withKeyspace(String address, ApiVersion api) {
+        List<String> next = Stream.concat(Stream.of(address), leftOnV2.stream())
+                .filter(each -> api == ApiVersion.V2 || !each.equals(address))
+                .distinct()
+                .limit(MOST_CLUSTERS)
+                .toList();
+        return new KnownClusters(connections, open, recent, tabs, production, marks, next);
     }
 
     /** With this cluster as the last one that was used. */
@@ -83,7 +97,7 @@ public record KnownClusters(
         next.remove(address);
         next.addFirst(address);
         return new KnownClusters(
-                connections, open, next.subList(0, Math.min(next.size(), MOST_RECENT)), tabs, production, marks);
+                connections, open, next.subList(0, Math.min(next.size(), MOST_RECENT)), tabs, production, marks, leftOnV2);
     }
 
     /** With what is open in this cluster, which was used last now. */
@@ -97,7 +111,7 @@ public record KnownClusters(
                 next.put(other.getKey(), other.getValue());
             }
         }
-        return new KnownClusters(connections, open, recent, next, production, marks);
+        return new KnownClusters(connections, open, recent, next, production, marks, leftOnV2);
     }
 
     /** With these addresses marked as those of clusters that others depend on. */
@@ -106,7 +120,7 @@ public record KnownClusters(
                 .distinct()
                 .limit(MOST_MARKS)
                 .toList();
-        return new KnownClusters(connections, open, recent, tabs, next, marks);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
 
     /** With none of these addresses marked. */
@@ -114,7 +128,7 @@ public record KnownClusters(
         List<String> next = production.stream()
                 .filter(address -> !addresses.contains(address))
                 .toList();
-        return new KnownClusters(connections, open, recent, tabs, next, marks);
+        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
 
     /** With these keys and directories marked in this cluster. */
@@ -128,6 +142,6 @@ public record KnownClusters(
                 next.put(other.getKey(), other.getValue());
             }
         }
-        return new KnownClusters(connections, open, recent, tabs, production, next);
+        return new KnownClusters(connections, open, recent, tabs, production, next, leftOnV2);
     }
 }

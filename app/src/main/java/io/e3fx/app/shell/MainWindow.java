@@ -14,6 +14,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.ApiSearch;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.icons.AppIcon;
@@ -78,13 +79,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.welcome = new WelcomePage(
                 clusters, local, connections, line -> copy(line, context.texts().get("copied.line.CURL")), context);
         this.tabs = new ClusterTabs(welcome, context.texts().get("welcome.tab"));
-        ObservableValue<LocalViewModel> chosen =
-                tabs.selectedProperty().map(tab -> local.chosen(ClusterTabs.workspace(tab)));
+        ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),
                 theme,
-                new KeepRunningItem(chosen, context.texts()),
-                tabs.selectedProperty().map(tab -> ClusterTabs.workspace(tab).isPresent()),
+                new KeepRunningItem(shown.map(local::chosen), context.texts()),
+                shown.flatMap(page -> page.map(Workspace::offeredProperty).orElse(null))
+                        .map(Optional::of)
+                        .orElse(Optional.empty()),
                 this::run);
         palette = new CommandPalette(menu.bar().getMenus(), context.texts());
         register();
@@ -103,6 +105,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         welcome.showRecent(memory.settings().clusters().recent());
         subscriptions.add(memory.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
+        subscriptions.add(shown.subscribe(_ -> showStatus()));
+        subscriptions.add(shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty()).orElse(null))
+                .subscribe((_, _) -> showStatus()));
         subscriptions.add(theme.appearanceProperty().subscribe(memory::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
@@ -130,9 +135,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
             @Override
             public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
-                ClusterAccess access = ClusterAccess.of(endpoints);
-                tabs.openOnly(title, access.identity(), () -> page(access, actions));
-                focusKeys();
+                openLocal(title, ClusterAccess.of(endpoints), actions);
             }
 
             @Override
@@ -142,12 +145,25 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         };
     }
 
+    private void openLocal(String title, ClusterAccess access, MemberActions actions) {
+        if (tabs.showAgain(title, access, again -> pages(again, actions))) {
+            focusKeys();
+            return;
+        }
+        subscriptions.add(context.background().runInterruptibly(() -> ApiSearch.of(access), api -> {
+            ClusterAccess found = memory.asLeft(access.with(api.orElse(ApiVersion.V3)));
+            tabs.open(title, found, () -> pages(found, actions), Optional.empty());
+            focusKeys();
+        }));
+    }
+
     /** Shows a cluster in a tab of its own, and remembers where it is, but no secret. */
     public void openRemote(ClusterAccess access) {
         connections.open(access);
     }
 
-    private void openRemote(ClusterAccess access, Connection from) {
+    private void openRemote(ClusterAccess found, Connection from) {
+        ClusterAccess access = from.api().isPresent() ? found : memory.asLeft(found);
         if (from.name().isEmpty()) {
             memory.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(memory.settings().clusters().recent());
@@ -156,15 +172,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             memory.markProduction(access.addressTexts());
         }
         tabs.open(
-                from.name().isEmpty() ? access.title() : title(from, access),
-                access.identity(),
-                () -> page(access, MemberActions.none()),
-                Optional.of(from.with(access)));
+                from.name().isEmpty() ? access.title() : from.name(),
+                access,
+                () -> pages(access, MemberActions.none()),
+                Optional.of(from));
         focusKeys();
-    }
-
-    private static String title(Connection connection, ClusterAccess access) {
-        return access.api() == ApiVersion.V2 ? connection.name() : connection.name() + " " + access.api();
     }
 
     /** Shows the cluster at these addresses, which asks for nobody's name. */
@@ -174,7 +186,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** The cluster that is shown. */
     public Optional<Workspace> workspace() {
-        return tabs.workspace();
+        return tabs.selected().map(ClusterPages::shown);
     }
 
     @Override
@@ -203,10 +215,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private void bringToFront(ShownCluster cluster) {
-        tabs.workspaces().stream()
-                .filter(page -> page.cluster().equals(cluster))
-                .findFirst()
-                .ifPresent(tabs::show);
+        tabs.show(cluster);
     }
 
     @Override
@@ -220,47 +229,42 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public void open(ClusterAccess access) {
         MemberActions actions = workspace().orElseThrow().cluster().memberActions();
-        tabs.open(
-                access.title(),
-                access.identity(),
-                () -> page(access, actions),
-                tabs.connection().map(from -> from.with(access)));
+        tabs.open(access.title(), access, () -> pages(access, actions), tabs.connection());
         focusKeys();
     }
 
     @Override
     public void showAgain(ClusterAccess access, AppCommand then) {
-        MemberActions actions = workspace().orElseThrow().cluster().memberActions();
-        tabs.renewSelected(() -> page(access, actions), tabs.connection().map(from -> from.with(access)));
+        tabs.selected().orElseThrow().renew(access);
         run(then);
     }
 
     @Override
     public void showOtherCluster() {
-        tabs.renewSelected();
-        showStatus();
+        ClusterPages old = tabs.selected().orElseThrow();
+        tabs.renewSelected(() -> pages(old.access(), old.shown().cluster().memberActions()));
     }
 
     @Override
-    public Optional<Workspace> showOtherApi(Workspace page) {
-        ClusterAccess access = page.cluster().session().access();
-        ClusterAccess other = access.with(access.api().other());
-        MemberActions actions = page.cluster().memberActions();
-        String shown = tabs.selectedProperty().getValue().getText();
-        String mark = " " + ApiVersion.V3;
-        String title = shown.endsWith(mark) ? shown.substring(0, shown.length() - mark.length()) : shown + mark;
-        tabs.open(
-                title,
-                other.identity(),
-                () -> page(other, actions),
-                tabs.connection().map(from -> from.with(other)));
+    public Optional<Workspace> showOtherApi() {
+        ClusterPages pages = tabs.selected().orElseThrow();
+        ApiVersion other = pages.access().api().other();
+        if (!pages.hasOther()) {
+            warn(context.texts().get("keyspace.missing", other));
+            return Optional.empty();
+        }
+        pages.show(other);
+        memory.rememberKeyspace(pages.access());
         focusKeys();
         return workspace();
     }
 
     @Override
     public List<ShownCluster> clusters() {
-        return tabs.workspaces().stream().<ShownCluster>map(Workspace::cluster).toList();
+        return tabs.all().stream()
+                .flatMap(pages -> pages.all().stream())
+                .<ShownCluster>map(Workspace::cluster)
+                .toList();
     }
 
     @Override
@@ -270,10 +274,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
-        List<Workspace> others =
-                tabs.workspaces().stream().filter(other -> !other.equals(page)).toList();
+        List<Workspace> others = tabs.all().stream()
+                .map(ClusterPages::shown)
+                .filter(other -> !other.equals(page))
+                .toList();
         Consumer<Workspace> shown = other -> {
-            tabs.show(other);
+            tabs.show(other.cluster());
             action.accept(other);
         };
         switch (others.size()) {
@@ -313,18 +319,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         context.background().mailbox().post(() -> run(AppCommand.FOCUS_TREE));
     }
 
-    private Workspace page(ClusterAccess access, MemberActions actions) {
-        PageContext own = context.of(access.api());
-        ClusterViewModel cluster = new ClusterViewModel(access, actions, own);
-        cluster.statusProperty().subscribe(_ -> showStatus());
-        return new Workspace(cluster, memory, own, this);
+    private ClusterPages pages(ClusterAccess access, MemberActions actions) {
+        return new ClusterPages(access, actions, memory, context, this);
     }
 
     private void tabChanged(Tab tab) {
-        boolean isCluster = ClusterTabs.workspace(tab).isPresent();
         String name = context.texts().get("app.name");
-        stage.setTitle(isCluster ? context.texts().get("app.title", tab.getText(), name) : name);
-        showStatus();
+        stage.setTitle(tabs.selected().isPresent() ? context.texts().get("app.title", tab.getText(), name) : name);
     }
 
     private void showStatus() {

@@ -21,7 +21,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
-/** The menu bar: every command with its shortcut, possible or not, never missing. */
+/** The menu bar: every command with its shortcut, except those that the shown keyspace does not have. */
 final class MenuModel {
 
     private static final List<AppCommand> FIRST = List.of(
@@ -42,7 +42,7 @@ final class MenuModel {
             Texts texts,
             Theme theme,
             MenuItem keepRunning,
-            ObservableValue<Boolean> hasCluster,
+            ObservableValue<Optional<Set<AppCommand>>> pageCommands,
             Consumer<AppCommand> run) {
         this.texts = texts;
         this.run = run;
@@ -94,8 +94,11 @@ final class MenuModel {
                                 join(List.of(AppCommand.HISTORY, AppCommand.DELETED), Tools.commands(Place.PAST)),
                                 List.of(AppCommand.DELETE)),
                         menu("help", List.of(AppCommand.PALETTE, AppCommand.SHORTCUTS), List.of(AppCommand.ABOUT)));
-        hasCluster.subscribe(
-                isThere -> items.forEach((command, item) -> item.setDisable(command.needsCluster() && !isThere)));
+        pageCommands.subscribe(offered -> items.forEach((command, item) -> {
+            boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
+            item.setDisable(command.needsCluster() && offered.isEmpty());
+            item.setVisible(!isOfPage || offered.map(all -> all.contains(command)).orElse(true));
+        }));
     }
 
     /**

@@ -10,8 +10,8 @@ public interface PagesHost extends PageHost {
     /** Shows the cluster that answers now in the place of the one that the page was for. */
     void showOtherCluster();
 
-    /** Shows the keys that the cluster of this page keeps by its other API, in a tab of their own; the page there. */
-    Optional<Workspace> showOtherApi(Workspace page);
+    /** Switches the selected tab to its other keyspace and returns that page; absent if the cluster has only one. */
+    Optional<Workspace> showOtherApi();
 
     /** Shows the page of another cluster that is open, after asking which if there are several, and does this there. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);

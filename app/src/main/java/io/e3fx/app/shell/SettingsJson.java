@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.members.CardsVisibility;
@@ -55,6 +56,7 @@ final class SettingsJson {
                 .with("columns", columns)
                 .with("recent", clusters.recent())
                 .with("production", clusters.production())
+                .with("leftOnV2", clusters.leftOnV2())
                 .with("tabs", tabs)
                 .with("bookmarks", marks)
                 .with("connections", json(clusters.connections()))
@@ -129,11 +131,12 @@ final class SettingsJson {
                 text(json, "wrapping").map(Settings.Wrapping::valueOf).orElse(defaults.wrapping()),
                 new KnownClusters(
                         connections(json, "connections"),
-                        connections(json, "open"),
+                        Connections.oneTabPerCluster(connections(json, "open")),
                         json.texts("recent"),
                         tabs(json),
                         json.texts("production"),
-                        marks(json)));
+                        marks(json),
+                        json.texts("leftOnV2")));
     }
 
     private static List<Connection> connections(JsonObject json, String name) {

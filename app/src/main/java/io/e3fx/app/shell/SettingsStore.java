@@ -4,7 +4,9 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.members.CardsVisibility;
+import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.tabs.OpenTabs;
+import io.e3fx.launcher.client.ApiVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +108,17 @@ public final class SettingsStore {
     /** Keeps which pages are open, from left to right. */
     void rememberOpen(List<Connection> pages) {
         change(settings.with(settings.clusters().withOpen(pages)));
+    }
+
+    /** Stores the keyspace that the user selected. */
+    void rememberKeyspace(ClusterAccess access) {
+        change(settings.with(settings.clusters().withKeyspace(access.addressTexts().getFirst(), access.api())));
+    }
+
+    /** The same connection, on v2 if the user left the cluster there. */
+    ClusterAccess asLeft(ClusterAccess access) {
+        boolean isV2 = settings.clusters().leftOnV2().contains(access.addressTexts().getFirst());
+        return isV2 ? access.with(ApiVersion.V2) : access;
     }
 
     /** Addresses of clusters that others depend on. */

@@ -13,27 +13,36 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.tabs.DraftsTool;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** The tools of each cluster's page, in the order of their panes. A new one is one line here. */
 final class Tools {
 
     private static final List<Kind> ALL = List.of(
-            new Kind(RequestsTool.COMMANDS, (page, of) -> new RequestsTool(page, of.requests(), of.access())),
-            new Kind(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
-            new Kind(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
-            new Kind(
+            Kind.needing(
+                    KeyspaceSession::rawRequests,
+                    RequestsTool.COMMANDS,
+                    (page, of, sender) -> new RequestsTool(page, of.requests(), of.access(), sender)),
+            Kind.of(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
+            Kind.of(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
+            Kind.of(
                     SearchTool.COMMANDS,
                     (page, of) -> new SearchTool(
                             page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
-            new Kind(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
-            new Kind(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
-            new Kind(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
-            new Kind(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
-            new Kind(AccountsTool.COMMANDS, (page, _) -> new AccountsTool(page)),
-            new Kind(ExchangeTool.COMMANDS, (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
+            Kind.of(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
+            Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
+            Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
+            Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
+            Kind.needing(
+                    KeyspaceSession::accounts,
+                    AccountsTool.COMMANDS,
+                    (page, _, accounts) -> new AccountsTool(page, accounts)),
+            Kind.of(ExchangeTool.COMMANDS, (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
 
     private Tools() {}
 
@@ -47,8 +56,27 @@ final class Tools {
 
     /** Makes them for a page. */
     static List<Tool> of(Page page, ClusterViewModel cluster) {
-        return ALL.stream().map(kind -> kind.create().apply(page, cluster)).toList();
+        return ALL.stream()
+                .flatMap(kind -> kind.create().apply(page, cluster).stream())
+                .toList();
     }
 
-    private record Kind(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {}
+    private interface Factory<C> {
+        Tool create(Page page, ClusterViewModel cluster, C capability);
+    }
+
+    private record Kind(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Optional<Tool>> create) {
+
+        static Kind of(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {
+            return new Kind(commands, create.andThen(Optional::of));
+        }
+
+        /** A tool that exists only where the session has this capability. */
+        static <C> Kind needing(
+                Function<KeyspaceSession, Optional<C>> capability, List<AppCommand> commands, Factory<C> factory) {
+            return new Kind(
+                    commands,
+                    (page, of) -> capability.apply(of.session()).map(found -> factory.create(page, of, found)));
+        }
+    }
 }

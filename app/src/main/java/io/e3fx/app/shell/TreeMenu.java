@@ -42,7 +42,13 @@ final class TreeMenu {
     private final MenuItem edit;
     private final MenuItem copyValue;
 
-    TreeMenu(KeyTreeView tree, KeyTreeViewModel model, Consumer<AppCommand> commands, TreeDrops drops, Texts texts) {
+    TreeMenu(
+            KeyTreeView tree,
+            KeyTreeViewModel model,
+            boolean hasDirectories,
+            Consumer<AppCommand> commands,
+            TreeDrops drops,
+            Texts texts) {
         this.model = model;
         this.commands = commands;
         this.texts = texts;
@@ -53,13 +59,15 @@ final class TreeMenu {
         closeAll = item("tree.menu.closeAll", () -> chosenDirectory().ifPresent(model::closeAll));
         edit = item(AppCommand.EDIT);
         copyValue = item(AppCommand.COPY_VALUE);
-        ContextMenu menu = menu();
+        ContextMenu menu = menu(hasDirectories);
         menu.setOnShowing(_ -> update());
         tree.setMenu(menu);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
-    private ContextMenu menu() {
+    private ContextMenu menu(boolean hasDirectories) {
+        MenuItem newDirectory = item(AppCommand.NEW_DIRECTORY);
+        newDirectory.setVisible(hasDirectories);
         MenuItem delete = item(AppCommand.DELETE);
         delete.setAccelerator(DELETE);
         ContextMenu menu = new ContextMenu();
@@ -73,7 +81,7 @@ final class TreeMenu {
                         menu(
                                 "tree.menu.new",
                                 item(AppCommand.NEW_KEY),
-                                item(AppCommand.NEW_DIRECTORY),
+                                newDirectory,
                                 item(AppCommand.NEW_IN_ORDER),
                                 item(AppCommand.FILES)),
                         new SeparatorMenuItem(),

@@ -13,18 +13,22 @@ import io.e3fx.app.keys.Selection;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyCount;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -37,7 +41,11 @@ import javafx.scene.layout.VBox;
 /** The key tree with its filter, its buttons and its menu, and what is said while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
+    /** In a narrower pane the keyspace switch takes the place of the title. */
+    private static final double MIN_WIDTH_FOR_TITLE = 300;
+
     private final KeyTreeViewModel model;
+    private final ApiVersion api;
     private final Texts texts;
     private final Consumer<AppCommand> commands;
     private final KeyTreeView tree;
@@ -45,17 +53,18 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Button firstKey;
     private final Label chosen = Nodes.label("", "tree-chosen");
-    private final HBox apis = new HBox();
+    private final Button showOther;
     private final Subscriptions subscriptions = new Subscriptions();
 
     TreePane(
-            KeyTreeViewModel model,
-            ApiVersion api,
+            ShownCluster cluster,
+            ObservableValue<KeyCounts> counts,
             Consumer<AppCommand> commands,
             Consumer<String> find,
             TreeDrops drops,
             PageContext context) {
-        this.model = model;
+        this.model = cluster.keys();
+        this.api = cluster.session().access().api();
         this.texts = context.texts();
         this.commands = commands;
         getStyleClass().add("tree-pane");
@@ -63,14 +72,19 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree = new KeyTreeView(model, texts, context.clock());
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.accept(AppCommand.OPEN_IN_TAB));
-        new TreeMenu(tree, model, commands, drops, texts);
+        boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
+        new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
         buildFilter(find);
-        buildApis(api);
+        Runnable switchKeyspace = () -> commands.accept(AppCommand.OTHER_API);
+        KeyspaceSwitch keyspaces = new KeyspaceSwitch(api, switchKeyspace, texts);
+        Label name = Nodes.label(texts.get("tree.title"), "section-title");
+        Nodes.shownWhen(
+                name, keyspaces.visibleProperty().not().or(widthProperty().greaterThanOrEqualTo(MIN_WIDTH_FOR_TITLE)));
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
-        Nodes.show(newDirectory, api == ApiVersion.V2);
+        Nodes.show(newDirectory, hasDirectories);
         HBox title = new HBox(
-                Nodes.label(texts.get("tree.title"), "section-title"),
-                apis,
+                name,
+                keyspaces,
                 Nodes.spacer(),
                 button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY),
                 newDirectory,
@@ -89,42 +103,33 @@ final class TreePane extends BorderPane implements AutoCloseable {
         chosen.setMaxWidth(Double.MAX_VALUE);
         setBottom(chosen);
         subscriptions.add(model.selectionProperty().subscribe(this::showChosen));
-        firstKey = Nodes.button(
-                Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.accept(AppCommand.NEW_KEY), Styles.ACCENT);
+        firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.accept(AppCommand.NEW_KEY));
+        showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
+        showOther.setId("show-other-api");
         empty.say(
                 Icon.KEY,
-                texts.get("tree.none.title"),
-                texts.get("tree.none.sentence", api, api.other()),
+                "",
+                "",
+                showOther,
                 firstKey,
                 Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.accept(AppCommand.LOAD_SAMPLES)));
+        subscriptions.add(counts.subscribe(keyspaces::show));
+        subscriptions.add(counts.subscribe(this::explainEmpty));
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
     }
 
-    /** Lets choose between the keys of both APIs, where the cluster has both. */
-    void showApis(boolean areBothThere) {
-        Nodes.show(apis, areBothThere);
-    }
-
-    private void buildApis(ApiVersion shown) {
-        apis.getStyleClass().add("apis");
-        for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
-            ToggleButton choice = new ToggleButton(api.toString());
-            choice.getStyleClass().addAll(api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL, Styles.SMALL);
-            choice.setId("api-" + api);
-            choice.setAccessibleText(texts.get("tree.api", api));
-            choice.setTooltip(new Tooltip(texts.get("tree.api", api)));
-            choice.setSelected(api == shown);
-            choice.setOnAction(_ -> {
-                choice.setSelected(api == shown);
-                if (api != shown) {
-                    commands.accept(AppCommand.OTHER_API);
-                }
-            });
-            apis.getChildren().add(choice);
-        }
-        showApis(false);
+    /** An empty keyspace points to the other one if that has keys. */
+    private void explainEmpty(KeyCounts counts) {
+        Optional<KeyCount> other = counts.of(api.other())
+                .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
+        Nodes.show(showOther, other.isPresent());
+        Nodes.style(firstKey, Styles.ACCENT, other.isEmpty());
+        empty.rephrase(
+                other.map(count -> KeyspaceSwitch.sentence(count, api.other(), texts))
+                        .orElseGet(() -> texts.get("tree.none.title")),
+                texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
     }
 
     void focusFilter() {

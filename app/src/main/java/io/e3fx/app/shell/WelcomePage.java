@@ -260,9 +260,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private static Optional<ClusterAccess> search(String text) throws InterruptedException {
         try {
             ClusterAccess access = ConnectForm.of(text).access();
-            return ApiSearch.of(access) instanceof ApiSearch.Result.Found(ApiVersion api)
-                    ? Optional.of(access.with(api))
-                    : Optional.empty();
+            return ApiSearch.of(access).map(access::with);
         } catch (ConnectForm.WrongException _) {
             return Optional.empty();
         }

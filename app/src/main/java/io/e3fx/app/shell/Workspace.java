@@ -22,10 +22,13 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Safeguard;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.tabs.TabCommands;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
@@ -33,7 +36,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The page of one cluster: its members on top, the key tree, the chosen key, what is known of it, and tools below.
+ * The page of one keyspace: the members on top, the key tree, the chosen key, what is known of it, and tools below.
  * Lays out and connects; what can be done to keys is in {@link KeyCommands}, what is known in {@link ClusterViewModel}.
  */
 public final class Workspace extends BorderPane implements AutoCloseable {
@@ -55,14 +58,21 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final List<Tool> tools;
     private final OperationCommands operations;
     private final TabCommands tabs;
+    private final ObservableValue<KeyCounts> counts;
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Shows the cluster and takes up its connection; both end with the page. */
-    Workspace(ClusterViewModel cluster, SettingsStore memory, PageContext context, PagesHost host) {
+    Workspace(
+            ClusterViewModel cluster,
+            ObservableValue<KeyCounts> counts,
+            SettingsStore memory,
+            PageContext context,
+            PagesHost host) {
         this.cluster = cluster;
         this.texts = context.texts();
         this.memory = memory;
+        this.counts = counts;
         Settings.Dividers dividers = memory.settings().dividers();
         getStyleClass().add("workspace");
         safeguard = new Safeguard(cluster, context, host);
@@ -75,9 +85,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 host::showOtherCluster,
                 () -> AccountsTool.signIn(page),
                 context);
-        ApiVersion api = cluster.session().access().api();
-        treePane = new TreePane(cluster.keys(), api, commands::run, keyCommands::find, operations, context);
-        context.background().run(cluster.session()::servesOtherApi, treePane::showApis);
+        treePane = new TreePane(cluster, counts, commands::run, keyCommands::find, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
         detailsView = new DetailsView(
@@ -85,7 +93,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 keyCommands,
                 context.texts(),
                 ttlPane(context),
-                api,
+                cluster.session().access(),
                 cluster::requestText,
                 context.background().mailbox());
         membersView = new MembersView(
@@ -168,9 +176,15 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return tabs.closeShown();
     }
 
-    /** What can be done on this page. */
-    CommandTable commands() {
-        return commands;
+    /** The commands that this page has. */
+    ObservableValue<Set<AppCommand>> offeredProperty() {
+        return counts.map(now -> {
+            Set<AppCommand> offered = new HashSet<>(commands.commands());
+            if (!now.serves(cluster.session().access().api().other())) {
+                offered.removeAll(Set.of(AppCommand.OTHER_API, AppCommand.COPY_TO_OTHER_API));
+            }
+            return offered;
+        });
     }
 
     /** Says how old what is shown is; to be called again as time goes on. */
@@ -224,7 +238,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.SAVE, editor()::save)
                 .on(AppCommand.COMPARE, center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
-                .on(AppCommand.OTHER_API, () -> host.showOtherApi(this))
+                .on(AppCommand.OTHER_API, host::showOtherApi)
                 .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
                 .on(AppCommand.COPY_TO_CLUSTER, () -> copyToCluster(host))
                 .on(AppCommand.RECONNECT, cluster.session()::reconnect)
@@ -237,7 +251,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** The other page has the journal of what is written there. */
     private void copyToOtherApi(PagesHost host) {
         List<Key> keys = operations.chosenOrAll();
-        host.showOtherApi(this).ifPresent(other -> other.operations.takeOver(cluster, keys));
+        host.showOtherApi().ifPresent(other -> other.operations.takeOver(cluster, keys));
     }
 
     private void copyToCluster(PagesHost host) {

@@ -1,6 +1,5 @@
 package io.e3fx.app.terminal;
 
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
@@ -8,13 +7,8 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v3.KeyCalls;
-import java.util.Optional;
 
-/**
- * The requests behind what can be done to keys, to be shown by {@link RequestText}; of the v2 API where none is named.
- * Stateless.
- */
+/** The v2 requests for operations on keys, to be shown by {@link RequestText}. Stateless. */
 public final class KeyRequests {
 
     private static final String VALUE = "value";
@@ -23,51 +17,6 @@ public final class KeyRequests {
     private static final String FALSE = "false";
 
     private KeyRequests() {}
-
-    /** Reads a key by this API. */
-    public static RawRequest read(ApiVersion api, Key key) {
-        return switch (api) {
-            case V2 -> read(key);
-            case V3 -> KeyCalls.read(key);
-        };
-    }
-
-    /** Reads what is in a directory. */
-    public static RawRequest readBelow(ApiVersion api, Key directory) {
-        return switch (api) {
-            case V2 -> read(directory);
-            case V3 -> KeyCalls.readBelow(directory);
-        };
-    }
-
-    /** Waits for changes below a directory. */
-    public static RawRequest watch(ApiVersion api, Key directory) {
-        return switch (api) {
-            case V2 -> watch(directory);
-            case V3 -> KeyCalls.watchBelow(directory);
-        };
-    }
-
-    /** Writes a key if it is still as it was read; its time stays. */
-    public static Optional<RawRequest> save(ApiVersion api, KeyNode node, Bytes value) {
-        return switch (api) {
-            case V2 -> Optional.of(save(node, value));
-            case V3 ->
-                KeyCalls.of(new Write.Swap(
-                        node.key(),
-                        value,
-                        new Ttl.Unchanged(Optional.empty()),
-                        Condition.prevIndex(node.modifiedIndex())));
-        };
-    }
-
-    /** Changes a key; absent when the API has no single request for it. */
-    public static Optional<RawRequest> of(ApiVersion api, Write write) {
-        return switch (api) {
-            case V2 -> Optional.of(of(write));
-            case V3 -> KeyCalls.of(write);
-        };
-    }
 
     /** Reads a key. */
     public static RawRequest read(Key key) {

@@ -81,7 +81,7 @@ class ClusterAccountsIT {
     private ClusterAccounts accounts(ClusterAccess access) {
         Session session = new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system());
         sessions.add(session);
-        return session.accounts();
+        return session.accounts().orElseThrow();
     }
 
     private static Accounts read(ClusterAccounts accounts) throws Exception {

@@ -52,7 +52,7 @@ class ConnectFormTest {
                 .access()
                 .with(ApiVersion.V3);
         assertThat(access.start()).isEqualTo(Key.parse("app:team", ':'));
-        assertThat(access.title()).isEqualTo("h:1/app:team v3");
+        assertThat(access.title()).isEqualTo("h:1/app:team");
         assertThat(access.path("app:team")).isEqualTo(access.start());
         assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo(Key.ROOT);
         assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo(Key.of("/a:b/c"));

@@ -42,4 +42,23 @@ class ConnectionsTest {
     private static Connection connection(String name, String address) {
         return Connection.of(ConnectForm.of(address)).named(name);
     }
+
+    @Test
+    void theV2AndV3TabsOfOneClusterAndUserAreMerged() throws IOException {
+        List<Connection> stored = ConnectionsJson.parse("""
+                {"connections":[
+                  {"name":"Orders","kind":"production","colour":"red","api":"v2","addresses":"http://a:1"},
+                  {"api":"v2","addresses":"http://a:1","user":"ann"},
+                  {"api":"v3","addresses":"http://a:1","separator":":"},
+                  {"api":"v3","addresses":"http://b:1"}]}
+                """);
+
+        assertThat(Connections.oneTabPerCluster(stored).stream().map(ConnectionsJson::json))
+                .containsExactlyElementsOf(ConnectionsJson.parse("""
+                        {"connections":[
+                          {"api":"v2","addresses":"http://a:1","user":"ann"},
+                          {"name":"Orders","kind":"production","colour":"red","api":"v3","addresses":"http://a:1","separator":":"},
+                          {"api":"v3","addresses":"http://b:1"}]}
+                        """).stream().map(ConnectionsJson::json).toList());
+    }
 }

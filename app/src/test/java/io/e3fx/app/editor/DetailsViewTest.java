@@ -45,7 +45,7 @@ class DetailsViewTest implements EditorActions {
                 () -> Instant.EPOCH);
         ClusterAccess access = ClusterAccess.of(List.of(MEMBER)).with(ApiVersion.V3);
         DetailsView view = new DetailsView(
-                model, this, texts, ttl, ApiVersion.V3, () -> RequestText.to(access, MEMBER), background.mailbox());
+                model, this, texts, ttl, access, () -> RequestText.to(access, MEMBER), background.mailbox());
         Scene scene = new Scene(view, 190, 700);
         scene.getStylesheets()
                 .add(DetailsViewTest.class

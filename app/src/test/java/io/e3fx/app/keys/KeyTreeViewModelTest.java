@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ class KeyTreeViewModelTest {
 
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
-                Key.of(top), keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+                Key.of(top), true, keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
     }
 
     @Test
@@ -214,6 +215,25 @@ class KeyTreeViewModelTest {
         keys.remove("/d/_hidden");
         model.tick(Instant.EPOCH);
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
+    }
+
+    @Test
+    void whereNoKeysAreHiddenAnUnderscoreKeyIsNotKeptOrReadAgain() {
+        List<Runnable> reads = new ArrayList<>();
+        Background background = new Background(reads::add, new FxMailbox(Runnable::run));
+        KeyTreeViewModel plain = new KeyTreeViewModel(Key.ROOT, false, keys, background, Object::toString);
+        keys.put("/a", "1");
+        plain.reveal(Key.of("/_gone"));
+        reads.removeFirst().run();
+        plain.accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
+        plain.tick(Instant.EPOCH);
+        assertThat(lines(plain)).contains("/_gone");
+        assertThat(reads).isEmpty();
+
+        keys.remove("/_gone");
+        plain.reload(Key.ROOT);
+        reads.removeFirst().run();
+        assertThat(lines(plain)).containsExactly("/", "/a");
     }
 
     @Test

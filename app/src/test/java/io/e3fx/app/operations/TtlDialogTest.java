@@ -10,7 +10,6 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
-import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +47,7 @@ class TtlDialogTest {
                         stage,
                         List.of(Key.of("/a"), Key.of("/b")),
                         true,
-                        ApiVersion.V2,
+                        true,
                         context,
                         (change, notice) -> decided.addAll(List.of(change, notice)))
                 .show();

@@ -86,7 +86,8 @@ class SettingsFileTest {
                         Map.of(
                                 "id",
                                 new KnownClusters.Marks(
-                                        List.of(Key.of("/marked"), Key.of("plain")), List.of(Key.of("/watched"))))));
+                                        List.of(Key.of("/marked"), Key.of("plain")), List.of(Key.of("/watched")))),
+                        List.of("http://a:1")));
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
@@ -180,7 +181,8 @@ class SettingsFileTest {
                                                         List.of(Key.of("/a"), Key.of("/b")),
                                                         Optional.of(Key.of("/a")))),
                                         List.of("http://p:2379"),
-                                        Map.of())),
+                                        Map.of(),
+                                        List.of())),
                         Optional.empty()));
     }
 

@@ -15,13 +15,18 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -70,8 +75,12 @@ class WorkspaceTest {
                 InstantSource.system(),
                 new Drafts(folder, background),
                 new ValueChoices());
-        ClusterViewModel cluster = new ClusterViewModel(ClusterAccess.of(NOBODY), MemberActions.none(), context);
-        workspace = new Workspace(cluster, memory(context), context, new NoDesk(stage));
+        KeyspaceSession.Opener opener = (feed, members, requests) ->
+                new Session(ClusterAccess.of(NOBODY), feed, members, requests, context.clock());
+        ClusterViewModel cluster = new ClusterViewModel(opener, MemberActions.none(), context);
+        KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
+        workspace =
+                new Workspace(cluster, new SimpleObjectProperty<>(both), memory(context), context, new NoDesk(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }
@@ -94,12 +103,12 @@ class WorkspaceTest {
 
     @Test
     void everyCommandThatNeedsAClusterDoesSomethingOnItsPage() {
-        MenuModel menu =
-                new MenuModel(workspace.texts(), theme, new MenuItem(), new SimpleObjectProperty<>(true), _ -> {});
+        MenuModel menu = new MenuModel(
+                workspace.texts(), theme, new MenuItem(), new SimpleObjectProperty<>(Optional.empty()), _ -> {});
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
         needed.remove(AppCommand.CLOSE_TAB);
-        assertThat(workspace.commands().commands()).containsExactlyInAnyOrderElementsOf(needed);
+        assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
     }
 
     @Test
@@ -172,7 +181,7 @@ class WorkspaceTest {
         public void showOtherCluster() {}
 
         @Override
-        public Optional<Workspace> showOtherApi(Workspace page) {
+        public Optional<Workspace> showOtherApi() {
             return Optional.empty();
         }
 

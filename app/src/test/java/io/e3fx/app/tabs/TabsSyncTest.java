@@ -20,7 +20,7 @@ class TabsSyncTest {
 
     private final FakeKeys access = new FakeKeys();
     private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
-    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, access, background, Object::toString);
+    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, true, access, background, Object::toString);
     private final EditorViewModel editor =
             new EditorViewModel(access, background, () -> Instant.EPOCH, keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);

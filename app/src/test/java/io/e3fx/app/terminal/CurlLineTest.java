@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CurlLineTest {
 
+    private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
     @Test
     void theLinesOfTheManualAreRead() {
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))
@@ -166,8 +167,7 @@ class CurlLineTest {
 
     @Test
     void whatIsCopiedOfTheV3ApiIsReadBackAsItWas() {
-        RawRequest request = KeyRequests.of(
-                        ApiVersion.V3, new Write.Create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
+        RawRequest request = V3.of(new Write.Create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(request(line)).isEqualTo(request);

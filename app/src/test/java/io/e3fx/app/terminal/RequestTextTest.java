@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestTextTest {
 
+    private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
     private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379"));
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
@@ -147,7 +148,7 @@ class RequestTextTest {
 
     @Test
     void requestsOfTheV3ApiGoToItsGatewayAndHaveTheirOwnCommands() {
-        RawRequest read = KeyRequests.read(ApiVersion.V3, Key.of("/a"));
+        RawRequest read = V3.read(Key.of("/a"));
         assertThat(TEXT.curl(read))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
                         + " application/json' -d '{\"key\":\"L2E=\"}'");
@@ -157,9 +158,9 @@ class RequestTextTest {
         String program = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
         assertThat(List.of(
                                 read,
-                                KeyRequests.readBelow(ApiVersion.V3, Key.of("/a")),
-                                KeyRequests.readBelow(ApiVersion.V3, Key.ROOT),
-                                KeyRequests.watch(ApiVersion.V3, Key.of("/a")),
+                                V3.readBelow(Key.of("/a")),
+                                V3.readBelow(Key.ROOT),
+                                V3.watch(Key.of("/a")),
                                 v3(new Write.Set(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
                                 v3(new Write.Set(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
                                 v3(new Write.Delete(Key.of("/a"))),
@@ -182,7 +183,7 @@ class RequestTextTest {
         assertThat(TEXT.etcdctl(v3(new Write.Set(Key.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(KeyRequests.of(ApiVersion.V3, new Write.CreateDirectory(Key.of("/d"), ten)))
+        assertThat(V3.of(new Write.CreateDirectory(Key.of("/d"), ten)))
                 .isEmpty();
     }
 
@@ -233,7 +234,7 @@ class RequestTextTest {
     }
 
     private static RawRequest v3(Write write) {
-        return KeyRequests.of(ApiVersion.V3, write).orElseThrow();
+        return V3.of(write).orElseThrow();
     }
 
     /** A shell takes the line apart into the very words, whatever is in them. */

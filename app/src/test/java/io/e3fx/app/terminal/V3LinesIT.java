@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class V3LinesIT {
 
+    private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
     /** Whose member it is. */
     enum Kind {
         OURS,
@@ -102,10 +103,10 @@ class V3LinesIT {
         KeyNode before = node("/a/-c").orElseThrow();
         run(program, new Write.Set(Key.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
-        run(program, KeyRequests.save(ApiVersion.V3, before, Bytes.of("mine")).orElseThrow());
+        run(program, V3.save(before, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("theirs");
         KeyNode now = node("/a/-c").orElseThrow();
-        run(program, KeyRequests.save(ApiVersion.V3, now, Bytes.of("mine")).orElseThrow());
+        run(program, V3.save(now, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("mine");
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
         run(program, new Write.Refresh(Key.of("/a/-c"), new Ttl.Seconds(5000), Optional.empty()));
@@ -128,13 +129,13 @@ class V3LinesIT {
         client.write(new Write.Set(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
         client.write(new Write.Set(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
         client.write(new Write.Set(Key.of("c"), Bytes.of("three"), Ttl.NONE));
-        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, Key.of("/ab"))))
+        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/ab"))))
                 .isEqualTo("/ab\ntwo\n");
-        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, Key.of("/a"))))
+        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.of("/a"))))
                 .isEqualTo("/a/b\none\n");
-        assertThat(run(Program.ETCDCTL, KeyRequests.readBelow(ApiVersion.V3, Key.ROOT)))
+        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.ROOT)))
                 .isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
-        assertThat(run(Program.CURL, KeyRequests.readBelow(ApiVersion.V3, Key.ROOT)))
+        assertThat(run(Program.CURL, V3.readBelow(Key.ROOT)))
                 .contains("\"count\":\"3\"");
     }
 
@@ -151,7 +152,7 @@ class V3LinesIT {
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
         run(program, new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
-        assertThat(run(Program.ETCDCTL, KeyRequests.read(ApiVersion.V3, Key.of("/a"))))
+        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/a"))))
                 .isEmpty();
         client.close();
         client = new V3Client(
@@ -191,7 +192,7 @@ class V3LinesIT {
     }
 
     private void run(Program program, Write write) throws Exception {
-        var _ = run(program, KeyRequests.of(ApiVersion.V3, write).orElseThrow());
+        var _ = run(program, V3.of(write).orElseThrow());
     }
 
     private String run(Program program, RawRequest request) throws Exception {

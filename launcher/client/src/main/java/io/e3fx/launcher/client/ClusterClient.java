@@ -71,6 +71,19 @@ public interface ClusterClient extends AutoCloseable {
      */
     Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException;
 
+    /**
+     * The index of the newest change that a member has applied, at a cost that does not depend on the number of keys.
+     *
+     * @param directory one that the user may read
+     */
+    long newestIndex(Key directory) throws EtcdException, InterruptedException;
+
+    /**
+     * Counts the readable keys below a directory at one member, without a quorum. Expensive: v3 walks the index of the whole
+     * range, and v2 lists up to a limit. The count includes all changes up to the reply's {@code etcdIndex}.
+     */
+    Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException;
+
     /** The users and roles; ends with the client. */
     AccountAccess accounts();
 

@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Member;
@@ -144,6 +145,23 @@ public final class V2Client implements ClusterClient {
                     answer.text();
                     return answer.isSuccess();
                 });
+    }
+
+    @Override
+    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
+        return probe(directory).etcdIndex().orElse(0);
+    }
+
+    @Override
+    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
+        Reply<Boolean> before = probe(directory);
+        KeyCount count = new BoundedCount(via(before.endpoint())).count(directory);
+        return before.map(_ -> count);
+    }
+
+    /** Requests a key that is unlikely to exist, because etcd lists a directory even for HEAD. */
+    private Reply<Boolean> probe(Key directory) throws EtcdException, InterruptedException {
+        return exists(directory.child("_index"));
     }
 
     /** Creates or replaces a key that lives for ever. */

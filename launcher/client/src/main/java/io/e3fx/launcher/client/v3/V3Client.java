@@ -9,6 +9,7 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.LeaseAccess;
@@ -369,6 +370,29 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         }
         return calls.ask(V3Method.RANGE, question.build())
                 .map(found -> isRoot || (!below.isEmpty() && found.getKvsCount() > 0));
+    }
+
+    @Override
+    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
+        return exists(Key.ROOT).etcdIndex().orElse(0);
+    }
+
+    @Override
+    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
+        Reply<Boolean> before = exists(Key.ROOT);
+        V3Calls member = calls.via(before.endpoint());
+        long keys = 0;
+        for (ByteRange range : calls.readableOf(ByteRange.below(Pairs.bytes(directory.prefix())))) {
+            RangeRequest request = RangeRequest.newBuilder()
+                    .setKey(range.key())
+                    .setRangeEnd(range.rangeEnd())
+                    .setCountOnly(true)
+                    .setSerializable(true)
+                    .build();
+            keys += member.ask(V3Method.RANGE, request).value().getCount();
+        }
+        KeyCount count = new KeyCount(keys, KeyCount.Precision.EXACT);
+        return before.map(_ -> count);
     }
 
     @Override

@@ -1,0 +1,31 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.util.List;
+
+/** The only place where the app opens connections to a cluster. The caller closes the client. */
+final class Clients {
+
+    private Clients() {}
+
+    /** A client of the API that the access names. */
+    static ClusterClient open(ClusterAccess access, ClientOptions options) {
+        return switch (access.api()) {
+            case V2 -> v2(access.endpoints(), options);
+            case V3 -> v3(access.endpoints(), options);
+        };
+    }
+
+    /** A client of the v2 API, which also sends any other HTTP/1.1 request. */
+    static V2Client v2(List<Endpoint> endpoints, ClientOptions options) {
+        return new V2Client(endpoints, options);
+    }
+
+    static V3Client v3(List<Endpoint> endpoints, ClientOptions options) {
+        return new V3Client(endpoints, options);
+    }
+}

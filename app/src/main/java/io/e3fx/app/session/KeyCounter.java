@@ -1,0 +1,95 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyCount;
+import io.e3fx.launcher.client.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Keeps the key count of one keyspace current without loading the cluster: counts again only after a change, and pauses for
+ * a multiple of the time that the last count took. Used by one thread.
+ */
+final class KeyCounter {
+
+    private static final int MIN_PAUSE_FACTOR = 10;
+    private static final int MAX_PAUSE_FACTOR = 1000;
+    private static final int BOUNDED_PAUSE_FACTOR = 100;
+    private static final int KEYS_PER_PAUSE_FACTOR = 100;
+
+    private final ClusterClient client;
+    private final Key directory;
+    private final InstantSource clock;
+    private Optional<KeyCount> count = Optional.empty();
+    private long countedIndex = -1;
+    private long changedIndex;
+    private Instant nextProbe = Instant.MIN;
+    private Instant nextCount = Instant.MIN;
+
+    KeyCounter(ClusterClient client, Key directory, InstantSource clock) {
+        this.client = client;
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /**
+     * Sends the requests that are due, if any.
+     *
+     * @param watchedIndex of the last creation or deletion, if a watch reports them; otherwise the cluster is probed
+     * @return the count; absent until one has succeeded
+     */
+    Optional<KeyCount> update(OptionalLong watchedIndex) throws EtcdException, InterruptedException {
+        changedIndex = Math.max(changedIndex, watchedIndex.orElse(0));
+        if (watchedIndex.isEmpty() && !isOutdated() && isDue(nextProbe)) {
+            probe();
+        }
+        if (isOutdated() && isDue(nextCount)) {
+            recount();
+        }
+        return isOutdated() ? count.map(KeyCount::outdated) : count;
+    }
+
+    /** With v2 auth, each request costs the server a password hash. */
+    private void probe() throws EtcdException, InterruptedException {
+        Instant start = clock.instant();
+        changedIndex = client.newestIndex(directory);
+        nextProbe = afterPause(start, MIN_PAUSE_FACTOR);
+    }
+
+    private void recount() throws EtcdException, InterruptedException {
+        Instant start = clock.instant();
+        try {
+            Reply<KeyCount> reply = client.count(directory);
+            count = Optional.of(reply.value());
+            countedIndex = reply.etcdIndex().orElse(changedIndex);
+        } finally {
+            // A count that timed out has cost the server no less.
+            nextCount = afterPause(start, count.map(KeyCounter::pauseFactor).orElse(BOUNDED_PAUSE_FACTOR));
+        }
+    }
+
+    /** The time of a small count is mostly network latency; that of a large one blocks etcd's index. */
+    private static int pauseFactor(KeyCount last) {
+        return last.precision() == KeyCount.Precision.AT_LEAST
+                ? BOUNDED_PAUSE_FACTOR
+                : Math.clamp(last.keys() / KEYS_PER_PAUSE_FACTOR, MIN_PAUSE_FACTOR, MAX_PAUSE_FACTOR);
+    }
+
+    private Instant afterPause(Instant start, int factor) {
+        Instant now = clock.instant();
+        return now.plus(Duration.between(start, now).multipliedBy(factor));
+    }
+
+    private boolean isOutdated() {
+        return changedIndex > countedIndex;
+    }
+
+    private boolean isDue(Instant time) {
+        return !clock.instant().isBefore(time);
+    }
+}

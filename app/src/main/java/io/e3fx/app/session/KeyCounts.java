@@ -1,0 +1,44 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.KeyCount;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The keyspaces that a cluster is known to have. Immutable.
+ *
+ * @param served the count of each; absent if the user may not read it
+ */
+public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
+
+    /** Before the first response. */
+    public static final KeyCounts NONE = new KeyCounts(Map.of());
+
+    public KeyCounts {
+        served = Map.copyOf(served);
+    }
+
+    /** Whether the cluster serves this API. */
+    public boolean serves(ApiVersion api) {
+        return served.containsKey(api);
+    }
+
+    /** The number of keys of this API, if it is known. */
+    public Optional<KeyCount> of(ApiVersion api) {
+        return served.getOrDefault(api, Optional.empty());
+    }
+
+    KeyCounts without(ApiVersion api) {
+        Map<ApiVersion, Optional<KeyCount>> next = new HashMap<>(served);
+        next.remove(api);
+        return new KeyCounts(next);
+    }
+
+    KeyCounts with(ApiVersion api, Optional<KeyCount> count) {
+        Map<ApiVersion, Optional<KeyCount>> next = new HashMap<>(served);
+        next.put(api, count);
+        return new KeyCounts(next);
+    }
+}

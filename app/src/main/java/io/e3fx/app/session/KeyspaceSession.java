@@ -1,0 +1,88 @@
+package io.e3fx.app.session;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * An open keyspace, as features see it. What not every source of keys offers is an optional capability, absent by default;
+ * how its keys behave is described by {@link Trait}s. Thread-safe.
+ */
+public interface KeyspaceSession extends AutoCloseable {
+
+    /** Creates a session that is not started yet. The listeners are called on the session's threads. */
+    interface Opener {
+
+        /**
+         * Does no I/O.
+         *
+         * @param feed receives the updates of the watch
+         * @param members receives the state of the members
+         * @param requests receives each request that was sent
+         */
+        KeyspaceSession open(
+                Consumer<? super WatchUpdate> feed,
+                Consumer<? super ClusterView> members,
+                Consumer<? super LoggedRequest> requests);
+    }
+
+    /** The settings of the connection. */
+    ClusterAccess access();
+
+    /** Whether this is true of the keyspace. */
+    default boolean has(Trait trait) {
+        return access().has(trait);
+    }
+
+    /** The ID under which drafts, open keys and bookmarks are stored; absent before the first response. */
+    Optional<String> clusterId();
+
+    /** Whether both sessions reach the same keys. */
+    boolean hasSameKeys(KeyspaceSession other);
+
+    /** Reads and writes keys. */
+    KeyAccess keys();
+
+    /** Reads whole directories, including those that are not open. */
+    KeyScan scan();
+
+    /** The rule that allows or rejects writes. */
+    ConnectionWriteRule writeRule();
+
+    /** The current revision, by a linearizable read; absent if the keyspace has no revisions. Blocks. */
+    Result<OptionalLong> revision() throws InterruptedException;
+
+    /** The history of the keys. */
+    default Optional<PastKeys> past() {
+        return Optional.empty();
+    }
+
+    /** The leases. */
+    default Optional<ClusterLeases> leases() {
+        return Optional.empty();
+    }
+
+    /** The maintenance of the members' data. */
+    default Optional<ClusterMaintenance> maintenance() {
+        return Optional.empty();
+    }
+
+    /** The users and roles. */
+    default Optional<ClusterAccounts> accounts() {
+        return Optional.empty();
+    }
+
+    /** Requests written by hand. */
+    default Optional<RawRequests> rawRequests() {
+        return Optional.empty();
+    }
+
+    /** Starts to call the listeners. */
+    void start();
+
+    /** Restarts the watch, possibly at another member. */
+    void reconnect();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,221 @@
+package io.e3fx.app.session;
+
+import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.KeyCount;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.UnavailableException;
+import io.e3fx.launcher.client.UnexpectedReplyException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * The v2 and v3 keyspaces of one cluster: creates their sessions, finds out which of them the cluster serves, and counts
+ * their keys. Only the session that is shown polls the members; the other one follows what it finds. Thread-safe.
+ */
+public final class Keyspaces implements AutoCloseable {
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int NOT_FOUND = 404;
+
+    private final Consumer<? super KeyCounts> sink;
+    private final InstantSource clock;
+    private final Map<ApiVersion, Opened> opened = new ConcurrentHashMap<>();
+    private final Map<ApiVersion, Thread> counters = new EnumMap<>(ApiVersion.class);
+    private final Set<ApiVersion> disabled = ConcurrentHashMap.newKeySet();
+    private volatile ApiVersion shown = ApiVersion.V3;
+    private KeyCounts counts = KeyCounts.NONE;
+    private boolean isClosed;
+
+    /**
+     * Connects to nothing yet.
+     *
+     * @param sink receives the counts when they change, on any thread; must not block
+     */
+    public Keyspaces(Consumer<? super KeyCounts> sink, InstantSource clock) {
+        this.sink = sink;
+        this.clock = clock;
+    }
+
+    /** Opens the keyspace that the access names, in place of an earlier session of it. The caller closes the sessions. */
+    public KeyspaceSession.Opener opener(ClusterAccess access) {
+        return (feed, members, requests) -> {
+            Opened keyspace = new Opened(access, feed, members, requests);
+            add(access.api(), keyspace);
+            return keyspace.session;
+        };
+    }
+
+    /** Selects the session that polls the members. */
+    public void show(ApiVersion api) {
+        shown = api;
+        opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));
+    }
+
+    /** The {@link KeyspaceSession#clusterId} of a keyspace, which need not be open. */
+    public Optional<String> clusterId(ApiVersion api) {
+        return Optional.ofNullable(opened.get(shown)).flatMap(keyspace -> keyspace.session.clusterId(api));
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        stopCounting();
+    }
+
+    private synchronized void add(ApiVersion api, Opened keyspace) {
+        keyspace.session.setPolling(api == shown);
+        if (opened.put(api, keyspace) != null) {
+            // The user may be another one.
+            stopCounting();
+        }
+    }
+
+    private void stopCounting() {
+        counters.values().forEach(Thread::interrupt);
+        counters.clear();
+    }
+
+    /** Counts a keyspace unless that is in progress, or its API is known to be disabled. */
+    private synchronized void startCounting(ApiVersion api, Opened trigger) {
+        Thread running = counters.get(api);
+        if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
+            ClusterAccess access = opened.getOrDefault(api, trigger).session.access();
+            counters.put(api, Thread.ofVirtual().name("key-count-" + api).start(() -> count(access.with(api))));
+        }
+    }
+
+    /** Gives up if the API has never responded, or rejects the user; the next reconnect tries again. */
+    private void count(ClusterAccess access) {
+        ApiVersion api = access.api();
+        RequestLog log = new RequestLog(LoggedRequest.Origin.POLL, clock, this::log);
+        try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
+            KeyCounter counter = new KeyCounter(client, access.start(), clock);
+            useEndpoints(client);
+            // Connects and logs in, so that neither is taken for the cost of a count.
+            var _ = client.newestIndex(access.start());
+            while (true) {
+                useEndpoints(client);
+                update(api, counter);
+                Thread.sleep(TICK);
+            }
+        } catch (RefusedException _) {
+            report(api, Optional.empty());
+        } catch (UnexpectedReplyException e) {
+            if (e.httpStatus() == NOT_FOUND) {
+                disabled.add(api);
+                change(all -> all.without(api));
+            }
+        } catch (EtcdException _) {
+            // A port that serves only gRPC cannot be told from an outage.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void update(ApiVersion api, KeyCounter counter) throws EtcdException, InterruptedException {
+        Opened keyspace = opened.get(api);
+        OptionalLong watched = keyspace == null ? OptionalLong.empty() : OptionalLong.of(keyspace.changedIndex.get());
+        try {
+            report(api, counter.update(watched));
+        } catch (UnavailableException _) {
+            // The page reports an outage; the last count stays.
+            served(api);
+        }
+    }
+
+    private void useEndpoints(ClusterClient client) {
+        Optional.ofNullable(opened.get(shown)).ifPresent(keyspace -> client.useEndpoints(keyspace.session.endpoints()));
+    }
+
+    private void log(LoggedRequest request) {
+        Optional.ofNullable(opened.get(shown)).ifPresent(keyspace -> keyspace.requests.accept(request));
+    }
+
+    private void served(ApiVersion api) {
+        change(all -> all.with(api, all.of(api)));
+    }
+
+    private void report(ApiVersion api, Optional<KeyCount> count) {
+        change(all -> all.with(api, count));
+    }
+
+    /** Ignores a counter that was stopped. */
+    private synchronized void change(UnaryOperator<KeyCounts> change) {
+        KeyCounts next = change.apply(counts);
+        if (!next.equals(counts) && !Thread.currentThread().isInterrupted()) {
+            counts = next;
+            sink.accept(next);
+        }
+    }
+
+    /** A session, and what its watch has reported. */
+    private final class Opened {
+
+        private final Session session;
+        private final Consumer<? super LoggedRequest> requests;
+        private final AtomicLong changedIndex = new AtomicLong();
+        private volatile boolean isLive;
+
+        Opened(
+                ClusterAccess access,
+                Consumer<? super WatchUpdate> feed,
+                Consumer<? super ClusterView> members,
+                Consumer<? super LoggedRequest> requests) {
+            this.requests = requests;
+            Consumer<WatchUpdate> observed = update -> {
+                feed.accept(update);
+                observe(update);
+            };
+            this.session = new Session(access, observed, members, requests, this::share, clock);
+        }
+
+        private void observe(WatchUpdate update) {
+            ApiVersion api = session.access().api();
+            switch (update) {
+                case WatchUpdate.Changed(Event event) -> {
+                    if (event.action().isRemoval() || event.prevNode().isEmpty()) {
+                        changedIndex.accumulateAndGet(event.node().modifiedIndex(), Math::max);
+                    }
+                }
+                case WatchUpdate.Reload reload -> changedIndex.set(reload.etcdIndex());
+                case WatchUpdate.Live _ -> {
+                    isLive = true;
+                    disabled.remove(api);
+                    served(api);
+                    startCounting(api, this);
+                    startCounting(api.other(), this);
+                }
+                case WatchUpdate.Stale stale -> {
+                    isLive = false;
+                    if (stale.problem() instanceof Problem.Refused) {
+                        // The other API has its own users, and may accept this one.
+                        report(api, Optional.empty());
+                        startCounting(api.other(), this);
+                    }
+                }
+            }
+        }
+
+        /** A session that is rejected sees all members as down, which says nothing about the other API. */
+        private void share(Map<Endpoint, Standing> standings) {
+            Opened other = opened.get(session.access().api().other());
+            if (other != null && isLive) {
+                other.session.use(standings);
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.e3fx.app.shell;
+
+import io.e3fx.app.members.MemberActions;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.Keyspaces;
+import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.ApiVersion;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.BorderPane;
+
+/**
+ * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
+ * and keeps its state until the tab is closed. Confined to the FX thread.
+ */
+final class ClusterPages extends BorderPane implements AutoCloseable {
+
+    private static final int NOT_FOUND = 404;
+
+    private final MemberActions actions;
+    private final SettingsStore memory;
+    private final PageContext context;
+    private final PagesHost host;
+    private final Keyspaces keyspaces;
+    private final Map<ApiVersion, Workspace> pages = new EnumMap<>(ApiVersion.class);
+    private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
+    private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
+    private boolean isClosed;
+
+    /** Connects, and shows the keyspace that the access names. */
+    ClusterPages(
+            ClusterAccess access, MemberActions actions, SettingsStore memory, PageContext context, PagesHost host) {
+        this.actions = actions;
+        this.memory = memory;
+        this.context = context;
+        this.host = host;
+        this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
+        show(open(access));
+    }
+
+    /** The page that is shown. */
+    ObservableValue<Workspace> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    Workspace shown() {
+        return shown.get();
+    }
+
+    /** The connection of the page that is shown. */
+    ClusterAccess access() {
+        return access(shown());
+    }
+
+    /** The pages that exist, the shown one first. */
+    List<Workspace> all() {
+        return Stream.concat(Stream.of(shown()), pages.values().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the cluster serves the API that is not shown. */
+    boolean hasOther() {
+        return counts.get().serves(access().api().other());
+    }
+
+    /** Shows the page of this keyspace. */
+    void show(ApiVersion api) {
+        Workspace page = pages.get(api);
+        show(page == null ? open(access().with(api)) : page);
+    }
+
+    /** Shows one of its pages. */
+    void show(Workspace page) {
+        keyspaces.show(access(page).api());
+        setCenter(page);
+        shown.set(page);
+    }
+
+    /** Replaces the shown page by one with this connection. The other page stays, since each API has its own users. */
+    void renew(ClusterAccess access) {
+        Workspace old = shown();
+        pages.remove(access(old).api());
+        old.close();
+        show(open(access));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        keyspaces.close();
+        pages.values().forEach(Workspace::close);
+    }
+
+    private Workspace open(ClusterAccess access) {
+        PageContext own = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
+        ClusterViewModel cluster = new ClusterViewModel(keyspaces.opener(access), actions, own);
+        Workspace page = new Workspace(cluster, counts, memory, own, host);
+        pages.put(access.api(), page);
+        cluster.statusProperty()
+                .map(ConnectionStatus::problem)
+                .subscribe((_, _) -> context.background().mailbox().post(this::leaveDisabledV2));
+        return page;
+    }
+
+    /** Opens the other page in the background if it has keys whose changes the user is notified of. */
+    private void accept(KeyCounts now) {
+        if (isClosed) {
+            return;
+        }
+        counts.set(now);
+        ApiVersion other = access().api().other();
+        boolean isWatched = keyspaces.clusterId(other).stream()
+                .anyMatch(id -> !memory.marks(id).watched().isEmpty());
+        if (isWatched && now.of(other).isPresent() && !pages.containsKey(other)) {
+            var _ = open(access().with(other));
+        }
+    }
+
+    /** A tab may have been left on v2 before the cluster disabled that API. */
+    private void leaveDisabledV2() {
+        ConnectionStatus status = shown().cluster().statusProperty().get();
+        boolean isDisabled = status.endpoint().isEmpty()
+                && status.problem().orElse(null) instanceof Problem.NotEtcd notEtcd
+                && notEtcd.httpStatus() == NOT_FOUND;
+        if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
+            renew(access().with(ApiVersion.V3));
+            memory.rememberKeyspace(access());
+        }
+    }
+
+    private static ClusterAccess access(Workspace page) {
+        return page.cluster().session().access();
+    }
+}

@@ -1,0 +1,67 @@
+package io.e3fx.app.terminal;
+
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v3.KeyCalls;
+import java.util.Optional;
+
+/** The requests for operations on keys in one API, to be shown by {@link RequestText}. */
+public record ApiRequests(ApiVersion api) {
+
+    /** The requests of this connection's API. */
+    public static ApiRequests to(ClusterAccess access) {
+        return new ApiRequests(access.api());
+    }
+
+    /** Reads a key. */
+    public RawRequest read(Key key) {
+        return switch (api) {
+            case V2 -> KeyRequests.read(key);
+            case V3 -> KeyCalls.read(key);
+        };
+    }
+
+    /** Reads what is in a directory. */
+    public RawRequest readBelow(Key directory) {
+        return switch (api) {
+            case V2 -> KeyRequests.read(directory);
+            case V3 -> KeyCalls.readBelow(directory);
+        };
+    }
+
+    /** Waits for changes below a directory. */
+    public RawRequest watch(Key directory) {
+        return switch (api) {
+            case V2 -> KeyRequests.watch(directory);
+            case V3 -> KeyCalls.watchBelow(directory);
+        };
+    }
+
+    /** Writes a key if it is still as it was read; its time stays. */
+    public Optional<RawRequest> save(KeyNode node, Bytes value) {
+        return switch (api) {
+            case V2 -> Optional.of(KeyRequests.save(node, value));
+            case V3 ->
+                KeyCalls.of(new Write.Swap(
+                        node.key(),
+                        value,
+                        new Ttl.Unchanged(Optional.empty()),
+                        Condition.prevIndex(node.modifiedIndex())));
+        };
+    }
+
+    /** Changes a key; absent when the API has no single request for it. */
+    public Optional<RawRequest> of(Write write) {
+        return switch (api) {
+            case V2 -> Optional.of(KeyRequests.of(write));
+            case V3 -> KeyCalls.of(write);
+        };
+    }
+}

@@ -1,0 +1,191 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.ChangesTool;
+import io.e3fx.app.events.EventsTool;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
+import org.junit.jupiter.api.Test;
+
+/** The v3 and v2 keys of a cluster in one tab. */
+abstract class OneTabScenarios extends V3Window {
+
+    @Test
+    void anEmptyClusterOpensOnV3AndShowsKeysOfBothApisAsTheyAreWritten() {
+        connectByAddress();
+        driver.awaitLive(ApiVersion.V3);
+        driver.await("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
+
+        putV2("/foo", "of v2");
+        driver.await("the v2 key", () -> showsCounts(0, 1) && driver.shows("1 key in v2"));
+        assertThat(FxExtension.onFx(() -> driver.shows("No keys yet"))).isFalse();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#show-other-api");
+        driver.awaitLive(ApiVersion.V2);
+        driver.await("its row", () -> driver.isInTree("/foo"));
+
+        put("foo", "of v3");
+        put("/a/b", "of v3");
+        driver.await("the v3 keys", () -> showsCounts(2, 1));
+        driver.delete(member.url() + "/v2/keys/foo");
+        driver.await("v2 points to v3", () -> showsCounts(2, 0) && driver.shows("2 keys in v3"));
+        assertThat(tabs()).hasSize(2);
+    }
+
+    @Test
+    void eachKeyspaceKeepsItsOpenKeyItsDraftAndItsUndo() {
+        put("/k", "3");
+        putV2("/k", "2");
+        connectByAddress();
+        driver.awaitLive(ApiVersion.V3);
+        edit("3", "saved in v3");
+        driver.click("#save");
+        driver.await("saved", () -> get("/k").equals("saved in v3"));
+        driver.switchTo(ApiVersion.V2);
+        edit("2", "draft in v2");
+
+        driver.switchTo(ApiVersion.V3);
+        driver.await("its open key", () -> driver.value().equals("saved in v3"));
+        run(ChangesTool.UNDO);
+        driver.await("undone", () -> get("/k").equals("3"));
+
+        driver.switchTo(ApiVersion.V2);
+        driver.click("#save");
+        driver.await("the draft", () -> driver.get(member.url() + "/v2/keys/k").contains("draft in v2"));
+        assertThat(get("/k")).isEqualTo("3");
+    }
+
+    @Test
+    void aClusterWithOnlyV2KeysOpensOnV2() {
+        putV2("/old", "1");
+        connectByAddress();
+        driver.awaitLive(ApiVersion.V2);
+        driver.await("the counts", () -> showsCounts(0, 1));
+        assertThat(menuItems()).contains("New directory\u2026");
+    }
+
+    @Test
+    void aClusterOpensOnTheKeyspaceThatItWasLeftOn() throws Throwable {
+        put("/k", "3");
+        connectByAddress();
+        driver.switchTo(ApiVersion.V2);
+        restart(() -> {});
+        driver.awaitLive(ApiVersion.V2);
+
+        driver.click(".clusters .tab-close-button");
+        driver.await("closed", () -> !driver.hasWorkspace());
+        connectByAddress();
+        driver.awaitLive(ApiVersion.V2);
+
+        driver.switchTo(ApiVersion.V3);
+        restart(() -> {});
+        driver.awaitLive(ApiVersion.V3);
+    }
+
+    @Test
+    void twoTabsOfAnEarlierReleaseOpenAsOneAndLoseNothing() throws Throwable {
+        put("/three", "3");
+        putV2("/two", "2");
+        openPage(ApiVersion.V2);
+        String id = driver.workspace().cluster().session().clusterId().orElseThrow();
+        restart(() -> Files.writeString(folder.resolve("settings.json"), """
+                {"version":1,
+                 "tabs":[{"cluster":"ID","paths":["/two"],"shown":"/two"},
+                         {"cluster":"ID-v3","paths":["/three"],"shown":"/three"}],
+                 "bookmarks":[{"cluster":"ID","paths":[],"watched":["/two"]}],
+                 "open":[{"name":"Orders","api":"v2","addresses":"URL"},{"name":"Orders","api":"v3","addresses":"URL"}]}
+                """.replace("ID", id).replace("URL", member.url())));
+
+        driver.awaitLive(ApiVersion.V3);
+        driver.await("the open v3 key", () -> driver.value().equals("3"));
+        driver.await(
+                "v2 is watched in the background",
+                () -> wiring.window().clusters().size() == 2
+                        && wiring.window().clusters().getLast().editor().stateProperty().get().shown().stream()
+                                .anyMatch(node -> !node.isDirectory()));
+        putV2("/two", "changed");
+        driver.click("#notice");
+        driver.awaitLive(ApiVersion.V2);
+        driver.await("the open v2 key", () -> driver.value().equals("changed"));
+        assertThat(tabs()).containsExactly("Home", "Orders");
+    }
+
+    @Test
+    void v3KeysHaveNoV2Concepts() {
+        put("/_private", "1");
+        connectByAddress();
+        driver.await("its row", () -> driver.isInTree("/_private") && driver.isUsable("#api-v2"));
+        assertThat(menuItems()).contains("Copy to the other API\u2026").doesNotContain("New directory\u2026");
+        assertNoV2Words();
+        driver.reveal("/_private");
+        driver.await("its value", () -> driver.value().equals("1"));
+        run(EventsTool.OPEN);
+        run(AppCommand.WRITE);
+        driver.await("the dialog", () -> driver.shows("Mod revision equals"));
+        assertNoV2Words();
+    }
+
+    private void assertNoV2Words() {
+        List<String> words = FxExtension.onFx(() -> driver.robot().lookup(Driver::isShown).queryAll().stream()
+                .flatMap(node -> Stream.of(
+                        node.getAccessibleText(), node instanceof Labeled labeled ? labeled.getText() : null))
+                .filter(Objects::nonNull)
+                .toList());
+        assertThat(words)
+                .noneMatch(Pattern.compile("(?i)hidden|new directory|prev(value|exist)|^dir$|(?<!raft )index")
+                        .asPredicate());
+    }
+
+    private void connectByAddress() {
+        driver.click("#address");
+        driver.robot().interact(() -> driver.robot().lookup("#address").queryTextInputControl().setText(member.url()));
+        driver.click("#connect");
+        driver.await("the tab", Scenarios.START, driver::hasWorkspace);
+    }
+
+    private void edit(String value, String draft) {
+        driver.reveal("/k");
+        driver.await("the value", () -> driver.value().equals(value));
+        driver.click("#edit");
+        driver.robot().interact(() -> driver.workspace().editor().type(Bytes.of(draft)));
+    }
+
+    private void run(AppCommand command) {
+        driver.robot().interact(() -> driver.workspace().run(command));
+    }
+
+    private void putV2(String key, String value) {
+        driver.put(member.url() + "/v2/keys" + key, value);
+    }
+
+    private boolean showsCounts(int v3, int v2) {
+        return driver.shows("v3 \u00b7 " + v3) && driver.shows("v2 \u00b7 " + v2);
+    }
+
+    private List<String> tabs() {
+        return FxExtension.onFx(() -> driver.robot().lookup(".clusters").queryAs(TabPane.class).getTabs().stream()
+                .map(Tab::getText)
+                .toList());
+    }
+
+    final List<String> menuItems() {
+        return FxExtension.onFx(() -> driver.robot().lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream()
+                .flatMap(menu -> menu.getItems().stream())
+                .filter(MenuItem::isVisible)
+                .map(MenuItem::getText)
+                .toList());
+    }
+}

@@ -1,0 +1,228 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.e3fx.app.OneMember;
+import io.e3fx.launcher.client.AccountChange;
+import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyCount;
+import io.e3fx.launcher.client.KeyCount.Precision;
+import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Key counts and their load on the real etcd. */
+class KeyspacesIT {
+
+    private static final String POLL_V2 = "/v2/members";
+    private static final String POLL_V3 = "/v3/cluster/member/list";
+
+    @TempDir
+    Path folder;
+
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
+    private volatile KeyCounts counts = KeyCounts.NONE;
+    private Instant now = Instant.EPOCH;
+
+    @BeforeAll
+    static void findEtcd() {
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable resource : resources) {
+            resource.close();
+        }
+    }
+
+    @Test
+    void aDisabledV2ApiIsNotProbedAgain() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        KeyspaceSession session = open(keyspaces(), access);
+        await(() -> requests("/v2/keys") == 3 && counts.of(ApiVersion.V3).isPresent());
+
+        session.reconnect();
+        awaitPolls(POLL_V3);
+
+        assertThat(requests("/v2/keys")).isEqualTo(3);
+        assertThat(counts.serves(ApiVersion.V2)).isFalse();
+    }
+
+    @Test
+    void onlyTheShownKeyspacePollsTheMembers() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcd(folder));
+        Keyspaces keyspaces = keyspaces();
+        open(keyspaces, access);
+        open(keyspaces, access.with(ApiVersion.V2));
+        awaitPolls(POLL_V3);
+        assertThat(requests(POLL_V2)).isZero();
+
+        keyspaces.show(ApiVersion.V2);
+        long before = requests(POLL_V3);
+        awaitPolls(POLL_V2);
+        assertThat(requests(POLL_V3)).as("at most the round in progress").isLessThanOrEqualTo(before + 1);
+    }
+
+    @Test
+    void updatesOfWatchedKeysCauseNoCount() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        ClusterClient writer = client(access);
+        put(writer, "/a");
+        open(keyspaces(), access);
+        await(() -> counts.of(ApiVersion.V3).equals(count(1, Precision.EXACT)));
+
+        put(writer, "/a");
+        awaitPolls(POLL_V3);
+        assertThat(v3Counts()).isEqualTo(1);
+
+        put(writer, "/b");
+        await(() -> counts.of(ApiVersion.V3).equals(count(2, Precision.EXACT)));
+    }
+
+    @Test
+    void aCountIsRepeatedOnlyAfterAChangeAndAPause() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        ClusterClient writer = client(access);
+        RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, InstantSource.system(), request -> {
+            now = now.plusSeconds(1);
+            sent.add(request);
+        });
+        ClusterClient client = closeLater(Clients.open(access, access.options().withListener(eachTakesASecond)));
+        KeyCounter counter = new KeyCounter(client, access.start(), () -> now);
+        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(0, Precision.EXACT));
+
+        put(writer, "/a");
+        assertThat(counter.update(OptionalLong.of(2))).isEqualTo(count(0, Precision.OUTDATED));
+        now = now.plusSeconds(20);
+        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(1, Precision.EXACT));
+
+        now = now.plusSeconds(3600);
+        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(1, Precision.EXACT));
+        assertThat(v3Counts()).isEqualTo(2);
+    }
+
+    @Test
+    void aV2CountStopsAtItsLimits() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcd(folder)).with(ApiVersion.V2);
+        ClusterClient client = client(access);
+        for (int i = 0; i < 50; i++) {
+            put(client, "/d" + i + "/k");
+        }
+        assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.EXACT));
+        put(client, "/d50/k");
+        assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.AT_LEAST));
+
+        ClusterAccess flat = access.startingAt(Key.of("/d0"));
+        for (int i = 1; i < 1000; i++) {
+            put(client, "/d0/k" + i);
+        }
+        assertThat(client.count(flat.start()).value()).isEqualTo(new KeyCount(1000, Precision.EXACT));
+        put(client, "/d0/k1000");
+        assertThat(client.count(flat.start()).value()).isEqualTo(new KeyCount(1000, Precision.AT_LEAST));
+    }
+
+    @Test
+    void aLimitedUserIsShownTheCountOfTheReadableKeys() throws Exception {
+        ClusterAccess access = access(OneMember.ofEtcd(folder));
+        ClusterClient admin = client(access);
+        put(admin, "/app/a");
+        put(admin, "/other/b");
+        Credentials ann = new Credentials("ann", "secret");
+        Permission app = new Permission(new Permission.Keys.Prefix(Bytes.of("/app/")), Permission.Access.READ);
+        for (AccountChange change : List.of(
+                new AccountChange.AddUser(new Credentials("root", "secret")),
+                new AccountChange.AddRole("root"),
+                new AccountChange.GrantRole("root", "root"),
+                new AccountChange.AddUser(ann),
+                new AccountChange.AddRole("app"),
+                new AccountChange.Allow("app", app),
+                new AccountChange.GrantRole("ann", "app"),
+                new AccountChange.Enable())) {
+            admin.accounts().apply(change);
+        }
+
+        open(keyspaces(), access.as(ann, Accounts.UNKNOWN));
+
+        await(() -> counts.of(ApiVersion.V3).equals(count(1, Precision.EXACT)));
+    }
+
+    private ClusterAccess access(OneMember member) throws InterruptedException {
+        return ClusterAccess.of(Endpoint.parseList(closeLater(member).awaitServing().url()))
+                .with(ApiVersion.V3);
+    }
+
+    private Keyspaces keyspaces() {
+        return closeLater(new Keyspaces(next -> counts = next, InstantSource.system()));
+    }
+
+    private KeyspaceSession open(Keyspaces keyspaces, ClusterAccess access) {
+        KeyspaceSession session = closeLater(keyspaces.opener(access).open(_ -> {}, _ -> {}, sent::add));
+        session.start();
+        return session;
+    }
+
+    private ClusterClient client(ClusterAccess access) {
+        return closeLater(Clients.open(access, access.anyCluster()));
+    }
+
+    private <T extends AutoCloseable> T closeLater(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private static void put(ClusterClient client, String key) throws Exception {
+        var _ = client.write(new Write.Set(Key.of(key), Bytes.of("1"), Ttl.NONE));
+    }
+
+    private static Optional<KeyCount> count(long keys, Precision precision) {
+        return Optional.of(new KeyCount(keys, precision));
+    }
+
+    private long requests(String path) {
+        return sent.stream()
+                .filter(each -> each.request().path().startsWith(path))
+                .count();
+    }
+
+    private long v3Counts() {
+        return sent.stream()
+                .filter(each -> each.request().toString().matches("(?s).*count_?[oO]nly.*"))
+                .count();
+    }
+
+    /** Lets the counters tick a few times. */
+    private void awaitPolls(String path) throws TimeoutException {
+        long before = requests(path);
+        await(() -> requests(path) >= before + 6);
+    }
+
+    private static void await(Callable<Boolean> condition) throws TimeoutException {
+        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, condition);
+    }
+}

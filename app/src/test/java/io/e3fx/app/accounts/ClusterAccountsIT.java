@@ -108,7 +108,7 @@ class ClusterAccountsIT {
         assertThat(on.user("root")).contains(new User("root", List.of("root")));
 
         ClusterAccess hers = access(api).as(ANN, on);
-        assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? "/app" : "/");
+        assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? Key.of("/app") : Key.ROOT);
         Accounts own = read(accounts(hers));
         assertThat(own.isOn()).isTrue();
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);

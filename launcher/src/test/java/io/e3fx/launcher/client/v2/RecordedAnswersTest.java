@@ -110,9 +110,9 @@ class RecordedAnswersTest {
     }
 
     private static JsonObject spelled(KeyNode node) {
-        JsonObject all = node.key().equals(Key.ROOT) ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key());
+        JsonObject all = node.key().isRoot() ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key().bytes().text());
         if (node.value().isPresent()) {
-            all = all.with("value", node.value().get());
+            all = all.with("value", node.value().get().text());
         }
         if (node.isDirectory()) {
             all = all.with("dir", true);

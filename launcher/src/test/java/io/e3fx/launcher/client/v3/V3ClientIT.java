@@ -311,7 +311,7 @@ class V3ClientIT {
             V3Client user =
                     connect(endpoints, ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")));
             assertThat(user.exists(Key.ROOT).value()).isTrue();
-            assertThat(list(user, "/").names()).containsExactly("app/");
+            assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
             try (WatchStream watch = user.follow(Key.ROOT, 0)) {
                 user.write(new Write.Set(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));

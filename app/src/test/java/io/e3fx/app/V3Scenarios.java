@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import java.util.Map;
+import javafx.scene.input.Clipboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.events.EventsTool;
@@ -268,6 +270,25 @@ abstract class V3Scenarios extends V3Window {
         return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
                 .map(seen -> seen.kind() + " " + seen.event().node().key())
                 .toList();
+    }
+
+    @Test
+    void similarKeysHaveTheirOwnRowsAndAreOpenedAndCopiedExactly() {
+        Map<String, String> rows = Map.of("foo", "foo", "/foo", "/foo", "foo ", "\"foo \"", "foo\r", "\"foo\\r\"");
+        rows.forEach((key, row) -> put(key, "value of " + row));
+        connect();
+        rows.forEach((key, row) -> {
+            driver.await("the row " + row, () -> driver.shows(row));
+            String exact = key.endsWith("\r") ? row : key;
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
+            driver.await("the dialog", () -> driver.hasFocus("#go-to-path"));
+            driver.press(KeyCode.SHORTCUT, KeyCode.A);
+            driver.type(exact);
+            driver.press(KeyCode.ENTER);
+            driver.await("the value of " + row, () -> driver.value().equals("value of " + row));
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_PATH));
+            assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(exact);
+        });
     }
 
     @Test

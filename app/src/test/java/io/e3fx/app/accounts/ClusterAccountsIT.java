@@ -18,6 +18,7 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.Role;

@@ -1,19 +1,39 @@
 package io.e3fx.app;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The way to a member, which a test can cut and mend: hands bytes on from a port of its own. Thread-safe. */
 public final class CuttableProxy implements AutoCloseable {
 
+    /** What happens to bytes that a client has sent. */
+    public enum Fate {
+        FORWARD,
+        /** The connection is closed instead. */
+        DROP,
+        /** The client is disconnected, and the member receives them at {@link #deliverDelayed}. */
+        DELAY
+    }
+
+    private record Delayed(Socket member, byte[] bytes) {}
+
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final Pattern END_STREAM = Pattern.compile("(?s)\\x00{4}\\x01.{4}\\z");
 
     private final ServerSocket front;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -23,6 +43,8 @@ public final class CuttableProxy implements AutoCloseable {
     private int responseReads;
     private volatile int serverPort;
     private volatile boolean isCut;
+    private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
+    private volatile Function<String, Fate> fates = _ -> Fate.FORWARD;
     private volatile BooleanSupplier dropsResponse = () -> false;
 
     /** A cable that ends nowhere yet. */
@@ -53,6 +75,22 @@ public final class CuttableProxy implements AutoCloseable {
     /** Closes a connection instead of forwarding response bytes while the condition holds. */
     public void dropResponseIf(BooleanSupplier condition) {
         dropsResponse = condition;
+    }
+
+    /** Decides on each read from a client, which it receives as ISO 8859-1. */
+    public void interceptRequests(Function<String, Fate> decision) {
+        fates = decision;
+    }
+
+    /** Sends the delayed bytes to the member. */
+    public void deliverDelayed() {
+        for (Delayed request = delayed.poll(); request != null; request = delayed.poll()) {
+            try {
+                request.member().getOutputStream().write(request.bytes());
+            } catch (IOException _) {
+                // The member has closed the connection, so the request is lost.
+            }
+        }
     }
 
     /** Discards all further bytes of the open connections without closing them, as a firewall does. */
@@ -95,6 +133,8 @@ public final class CuttableProxy implements AutoCloseable {
                     continue;
                 }
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
                 open.add(client);
                 open.add(server);
                 Thread.ofVirtual().start(() -> copy(client, server, false));
@@ -106,13 +146,24 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     private void copy(Socket from, Socket to, boolean isResponse) {
-        try (from;
-                to) {
+        boolean isDelayed = false;
+        try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = in.read(buffer); count >= 0 && !isCut; count = in.read(buffer)) {
                 if (isResponse && dropsResponse.getAsBoolean()) {
+                    return;
+                }
+                Fate fate = isResponse
+                        ? Fate.FORWARD
+                        : fates.apply(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+                if (fate == Fate.DELAY) {
+                    isDelayed = true;
+                    blackholed.add(to);
+                    delayed.add(new Delayed(to, wholeRequest(from, buffer, count)));
+                }
+                if (fate != Fate.FORWARD) {
                     return;
                 }
                 countAndHold(isResponse);
@@ -123,9 +174,28 @@ public final class CuttableProxy implements AutoCloseable {
         } catch (IOException | InterruptedException _) {
             // One of the two has left.
         } finally {
-            open.remove(from);
-            open.remove(to);
+            for (Socket socket : isDelayed ? List.of(from) : List.of(from, to)) {
+                closeQuietly(socket);
+                open.remove(socket);
+            }
         }
+    }
+
+    /** Reads on to the empty HTTP/2 frame with which the client ends a gRPC request, if that comes within a second. */
+    private static byte[] wholeRequest(Socket client, byte[] buffer, int count) throws IOException {
+        ByteArrayOutputStream request = new ByteArrayOutputStream();
+        client.setSoTimeout(1000);
+        try {
+            for (int read = count; read >= 0; read = client.getInputStream().read(buffer)) {
+                request.write(buffer, 0, read);
+                if (END_STREAM.matcher(request.toString(StandardCharsets.ISO_8859_1)).find()) {
+                    break;
+                }
+            }
+        } catch (SocketTimeoutException _) {
+            // The request ended in another way.
+        }
+        return request.toByteArray();
     }
 
     private synchronized void countAndHold(boolean isResponse) throws InterruptedException {

@@ -90,6 +90,13 @@ public final class OneMember implements AutoCloseable {
         return new OneMember(ours(), folder, 0);
     }
 
+    /** Ours with these flags. */
+    public static OneMember ofOursWith(Path folder, String... flags) throws IOException {
+        List<String> program = new ArrayList<>(ours());
+        program.addAll(List.of(flags));
+        return new OneMember(program, folder, 0);
+    }
+
     /** The same that tells clients another port of this machine than the one it listens on. */
     public static OneMember ofEtcd(Path folder, int advertisedPort) throws IOException {
         return new OneMember(etcd(), folder, advertisedPort);

@@ -45,9 +45,10 @@ public record Change(
     /** What it is to a person. */
     public Kind kind() {
         if (before.isEmpty() && after.isEmpty()) {
-            return refusal.filter(UndoRefusal.OUTCOME_UNKNOWN::equals).isPresent()
-                    ? Kind.UNANSWERED
-                    : Kind.DIRECTORY_DELETED;
+            if (refusal.equals(Optional.of(UndoRefusal.OUTCOME_UNKNOWN))) {
+                return Kind.UNANSWERED;
+            }
+            return action.isRemoval() ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
         }
         if (after.isEmpty()) {
             return before.get().isDirectory() ? Kind.DIRECTORY_DELETED : Kind.KEY_DELETED;

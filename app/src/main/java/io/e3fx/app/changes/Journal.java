@@ -1,6 +1,6 @@
 package io.e3fx.app.changes;
 
-import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
@@ -24,11 +24,11 @@ public final class Journal {
     }
 
     /** A state of a key that the cluster had once: for a directory, whose index stays, its time. */
-    private record Version(Key key, long modifiedIndex, Optional<Instant> expiration) {
+    private record Version(Bytes key, long modifiedIndex, Optional<Instant> expiration) {
         static Version of(KeyNode node) {
             return node.isDirectory()
-                    ? new Version(node.key(), 0, node.expiration())
-                    : new Version(node.key(), node.modifiedIndex(), Optional.empty());
+                    ? new Version(node.key().bytes(), 0, node.expiration())
+                    : new Version(node.key().bytes(), node.modifiedIndex(), Optional.empty());
         }
     }
 
@@ -88,20 +88,21 @@ public final class Journal {
         return now == null ? once : now;
     }
 
-    /** One more change of an entry, which begins with its first. Nothing is to be redone any more. */
-    Journal record(long number, TaskLabel label, Change change) {
+    /** More changes of an entry, which begins with its first. Nothing is to be redone any more. */
+    Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
         int place = place(number);
         PVector<JournalEntry> next;
         if (place >= 0) {
-            next = entries.with(place, entries.get(place).plus(change));
+            next = entries.with(place, entries.get(place).plus(done));
         } else {
             int at = entries.size();
             while (at > 0 && entries.get(at - 1).number() > number) {
                 at--;
             }
-            next = entries.plus(at, JournalEntry.of(number, label, change));
+            next = entries.plus(at, JournalEntry.of(number, label, done));
         }
-        return new Journal(limits, next, TreePVector.empty(), restored, characters + change.size()).trimmed();
+        long size = done.stream().mapToLong(item -> item.change().size()).sum();
+        return new Journal(limits, next, TreePVector.empty(), restored, characters + size).trimmed();
     }
 
     /** A change was taken this way; what was brought back, if anything is there now, is {@code now}. */
@@ -125,20 +126,20 @@ public final class Journal {
                 characters);
     }
 
-    /** Taking a change this way was refused. */
-    Journal refused(long number, int item, Direction direction) {
+    /** These items could not be undone or redone. */
+    Journal refused(long number, List<Integer> items, Direction direction) {
         int place = place(number);
-        if (place < 0) {
+        if (place < 0 || items.isEmpty()) {
             return this;
         }
-        return direction == Direction.REDO
-                ? new Journal(limits, entries, undone.minus((Object) number), restored, characters)
-                : new Journal(
-                        limits,
-                        entries.with(place, entries.get(place).with(item, JournalEntry.State.REFUSED)),
-                        undone,
-                        restored,
-                        characters);
+        if (direction == Direction.REDO) {
+            return new Journal(limits, entries, undone.minus((Object) number), restored, characters);
+        }
+        JournalEntry entry = entries.get(place);
+        for (int item : items) {
+            entry = entry.with(item, JournalEntry.State.REFUSED);
+        }
+        return new Journal(limits, entries.with(place, entry), undone, restored, characters);
     }
 
     private Journal trimmed() {

@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -11,19 +12,29 @@ import org.pcollections.TreePVector;
  * @param number later entries have larger ones
  * @param label what was done
  * @param items at least one, in the order in which they were done
+ * @param undoneCount how many of them are {@link State#UNDONE}
+ * @param refusedCount how many are {@link State#REFUSED}
  */
-public record JournalEntry(long number, TaskLabel label, PVector<Item> items) {
+public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int refusedCount) {
 
-    /** How a change stands now. */
+    /** The state of a change. */
     public enum State {
         DONE,
         UNDONE,
-        /** Undoing it was refused. */
+        /** Undo was not possible. */
         REFUSED
     }
 
-    /** One change and how it stands. */
-    public record Item(Change change, State state) {}
+    /**
+     * One change and its state.
+     *
+     * @param group the same positive number for changes of which none is undone without the others, or {@link #ALONE}
+     */
+    public record Item(Change change, long group, State state) {
+
+        /** The group of a change that depends on no other. */
+        static final long ALONE = 0;
+    }
 
     public JournalEntry {
         if (items.isEmpty()) {
@@ -31,17 +42,22 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items) {
         }
     }
 
-    static JournalEntry of(long number, TaskLabel label, Change change) {
-        return new JournalEntry(number, label, TreePVector.singleton(new Item(change, State.DONE)));
+    static JournalEntry of(long number, TaskLabel label, List<Item> done) {
+        return new JournalEntry(number, label, TreePVector.from(done), 0, 0);
     }
 
-    JournalEntry plus(Change change) {
-        return new JournalEntry(number, label, items.plus(new Item(change, State.DONE)));
+    JournalEntry plus(List<Item> done) {
+        return new JournalEntry(number, label, items.plusAll(done), undoneCount, refusedCount);
     }
 
-    JournalEntry with(int item, State state) {
+    JournalEntry with(int index, State state) {
+        Item item = items.get(index);
         return new JournalEntry(
-                number, label, items.with(item, new Item(items.get(item).change(), state)));
+                number,
+                label,
+                items.with(index, new Item(item.change(), item.group(), state)),
+                undoneCount + Boolean.compare(state == State.UNDONE, item.state() == State.UNDONE),
+                refusedCount + Boolean.compare(state == State.REFUSED, item.state() == State.REFUSED));
     }
 
     /** When the last of it was done. */
@@ -49,9 +65,13 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items) {
         return items.getLast().change().at();
     }
 
-    /** Whether something of it stands in this state. */
+    /** Whether one of its changes has this state. */
     public boolean hasAny(State state) {
-        return items.stream().anyMatch(item -> item.state() == state);
+        return switch (state) {
+            case DONE -> undoneCount + refusedCount < items.size();
+            case UNDONE -> undoneCount > 0;
+            case REFUSED -> refusedCount > 0;
+        };
     }
 
     /** The one change, when it is the only one. */

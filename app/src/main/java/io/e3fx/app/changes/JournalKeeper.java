@@ -8,6 +8,7 @@ public final class JournalKeeper {
 
     private final Runnable changed;
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong groups = new AtomicLong(1);
     private volatile Journal journal;
 
     /**
@@ -27,6 +28,11 @@ public final class JournalKeeper {
 
     long nextNumber() {
         return numbers.incrementAndGet();
+    }
+
+    /** Reserves consecutive numbers for groups, and returns the first. */
+    long nextGroups(int count) {
+        return groups.getAndAdd(count);
     }
 
     void update(UnaryOperator<Journal> step) {

@@ -1,9 +1,13 @@
 package io.e3fx.app.changes;
 
+import io.e3fx.app.changes.JournalEntry.Item;
+import io.e3fx.app.session.GroupWrite;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Revisions;
 import io.e3fx.app.session.RunResult;
+import io.e3fx.app.session.SingleWrites;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Action;
@@ -11,29 +15,36 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Transactional.Changes;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The keys of a cluster, with every write of them in the journal. Before a directory is removed with all below it, that
- * is read, within bounds, so that it can be brought back. Thread-safe.
+ * The keys of a cluster, with every write in the journal. The contents of a deleted directory are read, within bounds, so that
+ * they can be restored: in v3 from the revision before the delete, in v2 before it is sent. Thread-safe.
  */
 public final class JournaledKeys implements KeyAccess {
 
     private static final String KEYS = "/v2/keys";
 
-    /** The revision at which a request of the v3 API was carried out. */
+    /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
+
+    /** etcd's default of {@code --max-txn-ops}: a larger group could not be undone. */
+    private static final int MAX_GROUP_SIZE = 128;
 
     private final KeyAccess keys;
     private final JournalKeeper keeper;
@@ -45,9 +56,9 @@ public final class JournaledKeys implements KeyAccess {
     /**
      * Writes through to these keys.
      *
-     * @param silent told the changes that a watch of the root does not tell: refreshes and hidden keys; on the thread
-     *     that wrote
-     * @param own told every change before the journal is
+     * @param silent receives the changes that a watch of the root does not report, which are refreshes and hidden keys, on
+     *     the thread that wrote
+     * @param own receives every change before the journal does
      */
     public JournaledKeys(
             KeyAccess keys,
@@ -70,9 +81,21 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
+    public Optional<Revisions> revisions() {
+        return keys.revisions();
+    }
+
+    @Override
     public WriteResult write(Write write) {
-        TaskLabel label = new TaskLabel(TaskLabel.Activity.WRITE, write.key().toString());
-        return write(write, keeper.nextNumber(), label);
+        return together(label(write)).write(write);
+    }
+
+    @Override
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
+        if (!mutation.groups().isEmpty()) {
+            together(label(mutation.groups().getFirst().writes().getFirst()))
+                    .apply(mutation, maxInFlight, isStopped, sink);
+        }
     }
 
     @Override
@@ -80,9 +103,14 @@ public final class JournaledKeys implements KeyAccess {
         return new JournaledKeys(keys.persistent(isGivenUp), keeper, limits, clock, silent, own);
     }
 
-    /** The same keys; what is written through these belongs together and is undone together. */
+    /** The same keys; everything written through them is one journal entry. */
     public Together together(TaskLabel label) {
-        return new Together(keeper.nextNumber(), label);
+        return new Together(keeper.nextNumber(), label, true);
+    }
+
+    /** The same keys for undo and redo, which change an entry instead of adding one. */
+    KeyAccess unrecorded(TaskLabel.Activity activity) {
+        return new Together(0, new TaskLabel(activity, ""), false);
     }
 
     /** Whether the journal has this entry, and at least part of it can be undone. */
@@ -101,30 +129,28 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     /**
-     * Sends a request as it is; what it has changed is in the journal. What a recursive removal took with it was not read
-     * before, so that can not be undone.
+     * Sends a request as it is, and records what it has changed. A recursive v2 delete cannot be undone.
      *
-     * @param send sends it and waits for the answer
+     * @param send sends it and waits for the response
      */
     public RunResult run(RawRequest request, Function<? super RawRequest, RunResult> send) {
         RunResult result = send.apply(request);
         if (!request.isRead() && request.path().startsWith(KEYS)) {
-            changeOf(request, result)
-                    .ifPresent(change -> record(
-                            keeper.nextNumber(),
-                            new TaskLabel(
-                                    TaskLabel.Activity.REQUEST, change.key().toString()),
-                            List.of(change)));
+            recordRequest(v2Change(request, result).stream().toList());
         } else if (result instanceof RunResult.Answered(RawReply reply, var _) && isWrittenByV3(request, reply)) {
-            Matcher revision = REVISION.matcher(reply.body());
-            if (revision.find()) {
-                own.noteAll(Long.parseLong(revision.group(1)), TaskLabel.Activity.REQUEST);
+            Matcher header = REVISION.matcher(reply.body());
+            if (header.find()) {
+                long revision = Long.parseLong(header.group(1));
+                own.noteAll(revision, TaskLabel.Activity.REQUEST);
+                keys.revisions()
+                        .map(revisions -> revisions.changedBy(request, revision, limits.captured()))
+                        .ifPresent(changed -> recordRequest(changes(changed, revision)));
             }
         }
         return result;
     }
 
-    /** A transaction may write nothing, and then tells the revision of somebody else's change. */
+    /** A transaction may write nothing, and then reports the revision of somebody else's change. */
     private static boolean isWrittenByV3(RawRequest request, RawReply reply) {
         return reply.isSuccess()
                 && request.path().startsWith("/v3/kv/")
@@ -133,13 +159,12 @@ public final class JournaledKeys implements KeyAccess {
                         || reply.body().contains("\"deleted\""));
     }
 
-    private Optional<Change> changeOf(RawRequest request, RunResult result) {
+    private Optional<Change> v2Change(RawRequest request, RunResult result) {
         Instant now = clock.instant();
         return switch (result) {
             case RunResult.Answered answered ->
                 answered.event().map(event -> {
-                    // Whether it was a refresh stands in the request alone; telling
-                    // twice does no harm.
+                    // Only the request shows whether it was a refresh; reporting an event twice does no harm.
                     own.note(event, TaskLabel.Activity.REQUEST);
                     silent.accept(event);
                     Change change = Change.of(event, now);
@@ -156,50 +181,54 @@ public final class JournaledKeys implements KeyAccess {
         };
     }
 
-    /** A write that the journal knows of already: taking back or doing again. */
-    WriteResult writeKnown(Write write, TaskLabel.Activity activity) {
-        WriteResult result = keys.write(write);
-        if (result instanceof WriteResult.Done(Event event)) {
-            own.note(event, activity);
-            if (write instanceof Write.Refresh || event.node().key().isInHidden()) {
-                silent.accept(event);
-            }
+    /** A transaction with a put may have moved a value, so it is undone as a whole or not at all. */
+    private void recordRequest(List<Change> changes) {
+        if (changes.isEmpty()) {
+            return;
         }
-        return result;
+        boolean isAtomic = changes.size() <= MAX_GROUP_SIZE
+                && changes.stream().anyMatch(change -> change.after().isPresent());
+        String subject = changes.getFirst().key() + (changes.size() > 1 ? ", \u2026" : "");
+        record(
+                keeper.nextNumber(),
+                new TaskLabel(TaskLabel.Activity.REQUEST, subject),
+                items(changes, isAtomic ? keeper.nextGroups(1) : Item.ALONE));
     }
 
-    private WriteResult write(Write write, long number, TaskLabel label) {
-        Optional<SubtreeReader.Result> captured = write instanceof Write.DeleteTree
-                ? Optional.of(new SubtreeReader(keys, limits.captured()).read(write.key(), () -> false, _ -> {}))
-                : Optional.empty();
-        WriteResult result = writeKnown(write, label.activity());
+    private List<Change> changes(Changes changes, long revision) {
         Instant now = clock.instant();
-        List<Change> changes = switch (result) {
-            case WriteResult.Done(Event event) when captured.isPresent() -> removed(event, captured.get(), now);
-            // An empty v3 directory does not exist, so there is nothing to restore.
-            case WriteResult.Done(Event event)
-            when write instanceof Write.DeleteDirectory && event.prevNode().isEmpty() -> List.of();
-            case WriteResult.Done(Event event) -> List.of(Change.of(event, now));
-            case WriteResult.Unknown _ -> List.of(Change.unknown(write, now));
-            case WriteResult.Conflict _, WriteResult.NotDone _ -> List.of();
+        return switch (changes) {
+            case Changes.Complete(List<Event> events) ->
+                events.stream().map(event -> Change.of(event, now)).toList();
+            case Changes.Incomplete(Action action, Key key, boolean isTooLarge) ->
+                List.of(new Change(
+                        now,
+                        action,
+                        key,
+                        Optional.empty(),
+                        Optional.empty(),
+                        revision,
+                        Optional.of(isTooLarge ? UndoRefusal.TOO_LARGE : UndoRefusal.UNREAD)));
         };
-        record(number, label, changes);
-        return result;
     }
 
-    private void record(long number, TaskLabel label, List<Change> changes) {
-        if (!changes.isEmpty()) {
-            keeper.update(journal -> {
-                Journal next = journal;
-                for (Change change : changes) {
-                    next = next.record(number, label, change);
-                }
-                return next;
-            });
+    private void record(long number, TaskLabel label, List<Item> items) {
+        if (!items.isEmpty()) {
+            keeper.update(journal -> journal.record(number, label, items));
         }
     }
 
-    /** What is in a directory is before it, so that undoing from the end makes directories first. */
+    private static List<Item> items(List<Change> changes, long group) {
+        return changes.stream()
+                .map(change -> new Item(change, group, JournalEntry.State.DONE))
+                .toList();
+    }
+
+    private static TaskLabel label(Write write) {
+        return new TaskLabel(TaskLabel.Activity.WRITE, write.key().toString());
+    }
+
+    /** The changes of a v2 directory delete. The directory is last, so that undo creates it first. */
     private static List<Change> removed(Event event, SubtreeReader.Result captured, Instant now) {
         return switch (captured) {
             case SubtreeReader.Result.Read(var subtree) ->
@@ -218,18 +247,20 @@ public final class JournaledKeys implements KeyAccess {
 
         private final long number;
         private final TaskLabel label;
+        private final boolean isRecorded;
 
-        private Together(long number, TaskLabel label) {
+        private Together(long number, TaskLabel label, boolean isRecorded) {
             this.number = number;
             this.label = label;
+            this.isRecorded = isRecorded;
         }
 
         @Override
         public Together persistent(BooleanSupplier isGivenUp) {
-            return JournaledKeys.this.persistent(isGivenUp).new Together(number, label);
+            return JournaledKeys.this.persistent(isGivenUp).new Together(number, label, isRecorded);
         }
 
-        /** The entry's, once something is written. */
+        /** The number of the entry, once something is written. */
         public long number() {
             return number;
         }
@@ -240,8 +271,76 @@ public final class JournaledKeys implements KeyAccess {
         }
 
         @Override
+        public Optional<Revisions> revisions() {
+            return keys.revisions();
+        }
+
+        @Override
         public WriteResult write(Write write) {
-            return JournaledKeys.this.write(write, number, label);
+            return write(write, Item.ALONE);
+        }
+
+        @Override
+        public void apply(
+                Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
+            long firstGroup = keeper.nextGroups(mutation.groups().size());
+            IntToLongFunction group =
+                    index -> mutation.groups().get(index).writes().size() > 1 ? firstGroup + index : Item.ALONE;
+            if (revisions().isEmpty()) {
+                new SingleWrites(keys, (index, write) -> write(write, group.applyAsLong(index)), isStopped, sink)
+                        .apply(mutation, maxInFlight);
+                return;
+            }
+            keys.apply(mutation, maxInFlight, isStopped, results -> {
+                List<Item> items = new ArrayList<>();
+                for (GroupWrite written : results) {
+                    List<Change> changes = noted(written.write(), written.result(), Optional.empty());
+                    items.addAll(items(changes, group.applyAsLong(written.groupIndex())));
+                }
+                record(number, label, items);
+                sink.accept(results);
+            });
+        }
+
+        private WriteResult write(Write write, long group) {
+            Optional<SubtreeReader.Result> captured = write instanceof Write.DeleteTree
+                            && revisions().isEmpty()
+                    ? Optional.of(new SubtreeReader(keys, limits.captured()).read(write.key(), () -> false, _ -> {}))
+                    : Optional.empty();
+            WriteResult result = keys.write(write);
+            record(number, label, items(noted(write, result, captured), group));
+            return result;
+        }
+
+        /** Notes a write as our own, and returns its changes for the journal. */
+        private List<Change> noted(Write write, WriteResult result, Optional<SubtreeReader.Result> captured) {
+            Instant now = clock.instant();
+            if (!(result instanceof WriteResult.Done(Event event))) {
+                return isRecorded && result instanceof WriteResult.Unknown
+                        ? List.of(Change.unknown(write, now))
+                        : List.of();
+            }
+            Optional<Revisions> revisions = revisions();
+            long revision = event.node().modifiedIndex();
+            if (revisions.isEmpty()) {
+                own.note(event, label.activity());
+            } else if (event.node().isDirectory() && !(write instanceof Write.DeleteTree)) {
+                // A v3 directory is only a prefix, so nothing was written.
+                return List.of();
+            } else {
+                own.noteAll(revision, label.activity());
+            }
+            if (write instanceof Write.Refresh
+                    || (revisions.isEmpty() && event.node().key().isInHidden())) {
+                silent.accept(event);
+            }
+            if (!isRecorded) {
+                return List.of();
+            }
+            if (write instanceof Write.DeleteTree && revisions.isPresent()) {
+                return changes(revisions.get().deletedBy(write.key(), revision, limits.captured()), revision);
+            }
+            return captured.map(read -> removed(event, read, now)).orElseGet(() -> List.of(Change.of(event, now)));
         }
     }
 }

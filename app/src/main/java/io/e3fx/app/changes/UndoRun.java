@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.changes.Journal.Direction;
+import io.e3fx.app.session.GroupWrite;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
@@ -10,27 +11,30 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation.Group;
 import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Takes an entry of the journal back, last change first, or does it again; what someone has changed since is left. */
+/**
+ * Undoes or redoes a journal entry as a mutation with the groups of the original one. A group with a key that someone has
+ * changed since is left as it is. Used once.
+ */
 final class UndoRun implements Job {
 
     private final JournaledKeys keys;
     private final JournalEntry entry;
     private final Direction direction;
 
-    /** Values of a move that could not be written; a key that holds one of them must stay. */
-    private final Set<Bytes> unwritten = new HashSet<>();
-
-    /** Whether a move has deleted a source without learning its value: then any target may be the only copy. */
-    private boolean isUncertain;
+    /** The indexes of the items that were undone or redone. */
+    private final Set<Integer> taken = new HashSet<>();
 
     UndoRun(JournaledKeys keys, JournalEntry entry, Direction direction) {
         this.keys = keys;
@@ -54,37 +58,149 @@ final class UndoRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
-        List<Integer> turns = turns();
-        List<TaskFailure> failures = new ArrayList<>();
-        int done = 0;
-        for (int item : turns) {
-            monitor.progress(done, turns.size());
-            if (monitor.isCancelled()) {
-                return new TaskReport(done, turns.size(), failures, TaskReport.End.CANCELLED);
+        TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
+        MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
+        Collection<List<Integer>> groups = groups();
+        // The guard of a key that occurs again is known only after the earlier write.
+        List<List<Integer>> round = new ArrayList<>();
+        Set<Bytes> written = new HashSet<>();
+        for (List<Integer> group : groups) {
+            List<Bytes> names =
+                    group.stream().map(item -> change(item).key().bytes()).toList();
+            if (names.stream().anyMatch(written::contains)) {
+                apply(round, task);
+                round.clear();
+                written.clear();
             }
-            Optional<TaskFailure> failure = take(item);
-            if (failure.isEmpty()) {
-                done++;
-            } else {
-                failures.add(failure.get());
-                if (failure.get().endsAll()) {
-                    return new TaskReport(done, turns.size(), failures, TaskReport.End.STOPPED);
-                }
-                keys.keeper().update(journal -> journal.refused(entry.number(), item, direction));
-            }
+            round.add(group);
+            written.addAll(names);
         }
-        return new TaskReport(done, turns.size(), failures, TaskReport.End.COMPLETE);
+        apply(round, task);
+        TaskReport report = task.report();
+        if (report.end() == TaskReport.End.COMPLETE) {
+            List<Integer> left = groups.stream()
+                    .flatMap(List::stream)
+                    .filter(item -> !taken.contains(item))
+                    .toList();
+            keys.keeper().update(journal -> journal.refused(entry.number(), left, direction));
+        }
+        return report;
     }
 
-    private List<Integer> turns() {
-        List<Integer> turns = new ArrayList<>(IntStream.range(0, entry.items().size())
-                .filter(i -> isToBeTaken(entry.items().get(i), direction))
+    /** The indexes of the items by group; for undo the last change is first. */
+    private Collection<List<Integer>> groups() {
+        List<Integer> items = IntStream.range(0, entry.items().size())
+                .filter(item -> isToBeTaken(entry.items().get(item), direction))
                 .boxed()
-                .toList());
-        if (direction == Direction.UNDO) {
-            Collections.reverse(turns);
+                .toList();
+        Map<Long, List<Integer>> groups = new LinkedHashMap<>();
+        for (int item : direction == Direction.UNDO ? items.reversed() : items) {
+            long group = entry.items().get(item).group();
+            groups.computeIfAbsent(group == JournalEntry.Item.ALONE ? -1L - item : group, _ -> new ArrayList<>())
+                    .add(item);
         }
-        return turns;
+        return groups.values();
+    }
+
+    private void apply(List<List<Integer>> round, MutationTask task) {
+        List<Group> groups = new ArrayList<>();
+        List<List<Integer>> items = new ArrayList<>();
+        for (List<Integer> group : round) {
+            writes(group, task).ifPresent(writes -> {
+                groups.add(new Group(writes));
+                items.add(group);
+            });
+        }
+        task.apply(
+                groups,
+                failed -> task.fail(failure(change(item(items, failed)), failed)),
+                applied -> keys.keeper().update(journal -> taken(journal, items, applied)));
+    }
+
+    /** The writes of a group; absent, and reported, if one of them is impossible. */
+    private Optional<List<Write>> writes(List<Integer> group, MutationTask task) {
+        List<Write> writes = new ArrayList<>();
+        for (int item : group) {
+            Change change = change(item);
+            UndoRequest request = UndoRequest.of(
+                    change, direction, keys.keeper().journal(), keys.clock().instant());
+            switch (request) {
+                case UndoRequest.Send(Write write) -> writes.add(write);
+                case UndoRequest.SendIfSame(Write write, KeyNode expected) -> {
+                    Optional<TaskFailure> failure = compareDirectory(change, expected);
+                    if (failure.isPresent()) {
+                        task.skip(failure.get());
+                        return Optional.empty();
+                    }
+                    writes.add(write);
+                }
+                case UndoRequest.Impossible(UndoRefusal refusal) -> {
+                    task.skip(new TaskFailure.Impossible(change.key(), refusal));
+                    if (refusal == UndoRefusal.OUTCOME_UNKNOWN) {
+                        group.stream()
+                                .filter(other -> other != item)
+                                .forEach(other -> task.skip(new TaskFailure.Impossible(
+                                        change(other).key(), UndoRefusal.ONLY_COPY)));
+                    }
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(writes);
+    }
+
+    private Optional<TaskFailure> compareDirectory(Change change, KeyNode expected) {
+        return switch (keys.read(change.key())) {
+            case ReadResult.Found(KeyNode now, var _)
+            when now.isDirectory() && now.expiration().equals(expected.expiration()) -> Optional.empty();
+            case ReadResult.Failed(Problem problem) -> Optional.of(new TaskFailure.Failed(change.key(), problem));
+            case ReadResult.Found _, ReadResult.Missing _ -> Optional.of(changed(change));
+        };
+    }
+
+    private Journal taken(Journal journal, List<List<Integer>> items, List<GroupWrite> applied) {
+        Journal next = journal;
+        for (GroupWrite write : applied) {
+            Event event = ((WriteResult.Done) write.result()).event();
+            int item = item(items, write);
+            taken.add(item);
+            next = next.taken(
+                    entry.number(),
+                    item,
+                    direction,
+                    event.action().isRemoval() ? Optional.empty() : Optional.of(event.node()));
+        }
+        return next;
+    }
+
+    private TaskFailure failure(Change change, GroupWrite failed) {
+        if (failed.result() instanceof WriteResult.Conflict conflict) {
+            return new TaskFailure.Changed(change.key(), target(change, direction), conflict.current());
+        }
+        if (failed.result().isLeaseGone()) {
+            return new TaskFailure.Impossible(change.key(), UndoRefusal.EXPIRED);
+        }
+        boolean isOccupied = failed.result() instanceof WriteResult.NotDone(Problem.Refused(var error))
+                && (error.is(ErrorCode.KEY_EXISTS) || error.is(ErrorCode.NOT_A_FILE));
+        return isOccupied ? changed(change) : MutationTask.failure(failed, target(change, direction));
+    }
+
+    private TaskFailure changed(Change change) {
+        Optional<KeyNode> now = keys.read(change.key()) instanceof ReadResult.Found(KeyNode node, var _)
+                ? Optional.of(node)
+                : Optional.empty();
+        return new TaskFailure.Changed(change.key(), target(change, direction), now);
+    }
+
+    private int item(List<List<Integer>> items, GroupWrite write) {
+        return items.get(write.groupIndex()).stream()
+                .filter(item -> change(item).key().bytes().equals(write.write().key().bytes()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Change change(int item) {
+        return entry.items().get(item).change();
     }
 
     private static boolean isToBeTaken(JournalEntry.Item item, Direction direction) {
@@ -93,81 +209,5 @@ final class UndoRun implements Job {
 
     private static Optional<KeyNode> target(Change change, Direction direction) {
         return direction == Direction.UNDO ? change.before() : change.after();
-    }
-
-    private Optional<TaskFailure> take(int item) {
-        Change change = entry.items().get(item).change();
-        Optional<KeyNode> replaced = direction == Direction.UNDO ? change.after() : change.before();
-        if (replaced.flatMap(KeyNode::value)
-                .filter(value -> isUncertain || unwritten.contains(value))
-                .isPresent()) {
-            return Optional.of(new TaskFailure.Impossible(change.key(), UndoRefusal.ONLY_COPY));
-        }
-        Optional<TaskFailure> failure = take(item, change);
-        if (failure.isPresent() && entry.label().activity() == TaskLabel.Activity.MOVE) {
-            if (change.kind() == Change.Kind.UNANSWERED) {
-                isUncertain |= change.action().isRemoval() && !(keys.read(change.key()) instanceof ReadResult.Found);
-            } else if (!(failure.get() instanceof TaskFailure.Impossible)) {
-                target(change, direction).flatMap(KeyNode::value).ifPresent(unwritten::add);
-            }
-        }
-        return failure;
-    }
-
-    private Optional<TaskFailure> take(int item, Change change) {
-        Journal journal = keys.keeper().journal();
-        return switch (UndoRequest.of(change, direction, journal, keys.clock().instant())) {
-            case UndoRequest.Impossible(UndoRefusal refusal) ->
-                Optional.of(new TaskFailure.Impossible(change.key(), refusal));
-            case UndoRequest.Send(Write write) -> send(item, change, write);
-            case UndoRequest.SendIfSame(Write write, KeyNode expected) ->
-                switch (keys.read(change.key())) {
-                    case ReadResult.Found(KeyNode now, long _)
-                    when now.isDirectory() && now.expiration().equals(expected.expiration()) ->
-                        send(item, change, write);
-                    case ReadResult.Failed(Problem problem) ->
-                        Optional.of(new TaskFailure.Failed(change.key(), problem));
-                    case ReadResult.Found _, ReadResult.Missing _ -> changed(change);
-                };
-        };
-    }
-
-    private Optional<TaskFailure> send(int item, Change change, Write write) {
-        return switch (keys.writeKnown(write, activity())) {
-            case WriteResult.Done(Event event) -> {
-                Optional<KeyNode> now = event.action().isRemoval() ? Optional.empty() : Optional.of(event.node());
-                keys.keeper().update(journal -> journal.taken(entry.number(), item, direction, now));
-                yield Optional.empty();
-            }
-            case WriteResult.Conflict _ -> changed(change);
-            case WriteResult.NotDone(Problem problem) -> notDone(change, problem);
-            case WriteResult.Unknown _ -> Optional.of(new TaskFailure.Unknown(change.key()));
-        };
-    }
-
-    private TaskLabel.Activity activity() {
-        return direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
-    }
-
-    private Optional<TaskFailure> notDone(Change change, Problem problem) {
-        if (problem instanceof Problem.Refused(var error)) {
-            if (error.is(ErrorCode.KEY_EXISTS) || error.is(ErrorCode.KEY_NOT_FOUND) || error.is(ErrorCode.NOT_A_FILE)) {
-                return changed(change);
-            }
-            if (error.isLeaseNotFound()) {
-                return Optional.of(new TaskFailure.Impossible(change.key(), UndoRefusal.EXPIRED));
-            }
-            if (error.is(ErrorCode.DIRECTORY_NOT_EMPTY)) {
-                return Optional.of(new TaskFailure.HiddenRemain(change.key()));
-            }
-        }
-        return Optional.of(new TaskFailure.Failed(change.key(), problem));
-    }
-
-    private Optional<TaskFailure> changed(Change change) {
-        Optional<KeyNode> now = keys.read(change.key()) instanceof ReadResult.Found(KeyNode node, long _)
-                ? Optional.of(node)
-                : Optional.empty();
-        return Optional.of(new TaskFailure.Changed(change.key(), target(change, direction), now));
     }
 }

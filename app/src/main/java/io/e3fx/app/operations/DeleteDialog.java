@@ -214,7 +214,11 @@ final class DeleteDialog extends RequestDialog {
                 close();
                 actions.deleted(nodes.getFirst());
             }
-            case WriteResult.Conflict _ -> refuse(context.texts().get("delete.conflict"));
+            case WriteResult.Conflict conflict ->
+                refuse(
+                        conflict.current().isPresent()
+                                ? context.texts().get("delete.conflict")
+                                : context.texts().get("problem.100", conflict.key()));
             case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
             case WriteResult.Unknown _ -> refuse(context.texts().get("problem.unknown"));
         }

@@ -1,6 +1,7 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.MutationTask;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.session.KeyAccess;
@@ -10,12 +11,14 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation.Group;
 import io.e3fx.launcher.client.Write;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Removes several keys while they are what was shown, and directories with all below them. */
+/** Deletes keys if they are unchanged since they were shown, and directories with their contents. */
 public final class DeletionRun implements Job {
 
     private final KeyAccess keys;
@@ -38,53 +41,58 @@ public final class DeletionRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
-        TaskSteps steps = new TaskSteps(monitor, nodes.size());
-        steps.each(nodes, limits.requestsInFlight(), node -> remove(node, steps));
-        return steps.report();
+        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        List<KeyNode> modified = delete(nodes, task);
+        var _ = delete(
+                modified.stream()
+                        .flatMap(directory -> unchangedKeys(directory, task).stream())
+                        .toList(),
+                task);
+        return task.report();
     }
 
-    private void remove(KeyNode node, TaskSteps steps) {
-        WriteResult result = keys.write(
-                node.isDirectory()
-                        ? new Write.DeleteTree(node.key(), revision)
-                        : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex())));
-        if (result instanceof WriteResult.Done) {
-            steps.done();
-        } else if (result instanceof WriteResult.Conflict && node.isDirectory()) {
-            removeUnchanged(node, steps);
-        } else {
-            steps.left(TaskSteps.trouble(keys, node.key(), Optional.empty(), result));
-        }
+    /** Returns the directories that were left because something in them has changed. */
+    private List<KeyNode> delete(List<KeyNode> deleted, MutationTask task) {
+        List<KeyNode> modified = new ArrayList<>();
+        List<Group> groups = deleted.stream()
+                .map(node -> Group.of(
+                        node.isDirectory()
+                                ? new Write.DeleteTree(node.key(), revision)
+                                : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex()))))
+                .toList();
+        task.apply(groups, failed -> {
+            KeyNode node = deleted.get(failed.groupIndex());
+            if (node.isDirectory() && revision.isPresent() && failed.result() instanceof WriteResult.Conflict) {
+                modified.add(node);
+            } else {
+                task.fail(MutationTask.failure(failed, Optional.empty()));
+            }
+        });
+        return modified;
     }
 
-    /** Deletes the previewed keys of a modified directory one by one, if they are few enough for a plan. */
-    private void removeUnchanged(KeyNode directory, TaskSteps steps) {
+    /** The previewed keys of a modified directory, if they are few enough for a plan. Reports the others. */
+    private List<KeyNode> unchangedKeys(KeyNode directory, MutationTask task) {
         Key path = directory.key();
-        switch (new SubtreeReader(keys, limits.planned()).read(path, steps::isOver, _ -> {})) {
-            case SubtreeReader.Result.Read(Subtree now)
-            when now.keyCount() > 0 ->
-                removeUnchanged(
-                        now.nodes().stream().filter(node -> !node.isDirectory()).toList(), steps);
-            case SubtreeReader.Result.Read _, SubtreeReader.Result.TooLarge _ -> steps.left(changed(directory));
+        List<KeyNode> unchanged = new ArrayList<>();
+        switch (new SubtreeReader(keys, limits.planned()).read(path, task::isOver, _ -> {})) {
+            case SubtreeReader.Result.Read(Subtree now) when now.keyCount() > 0 -> {
+                task.drop();
+                now.nodes().stream().filter(node -> !node.isDirectory()).forEach(key -> {
+                    if (key.modifiedIndex() <= revision.orElseThrow()) {
+                        unchanged.add(key);
+                    } else {
+                        task.skip(changed(key));
+                    }
+                });
+            }
+            case SubtreeReader.Result.Read _, SubtreeReader.Result.TooLarge _ -> task.fail(changed(directory));
             case SubtreeReader.Result.Missing _ ->
-                steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
-            case SubtreeReader.Result.Failed(var problem) -> steps.left(new TaskFailure.Failed(path, problem));
+                task.fail(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
+            case SubtreeReader.Result.Failed(var problem) -> task.fail(new TaskFailure.Failed(path, problem));
             case SubtreeReader.Result.Cancelled _ -> {}
         }
-    }
-
-    private void removeUnchanged(List<KeyNode> current, TaskSteps steps) {
-        steps.split(current.size());
-        for (KeyNode key : current) {
-            if (steps.isOver()) {
-                return;
-            }
-            if (key.modifiedIndex() <= revision.orElseThrow()) {
-                remove(key, steps);
-            } else {
-                steps.left(changed(key));
-            }
-        }
+        return unchanged;
     }
 
     private static TaskFailure changed(KeyNode node) {

@@ -161,7 +161,7 @@ public final class NewNodeDialog extends RequestDialog {
                 close();
                 made.accept(event.node().key());
             }
-            case WriteResult.Conflict _ -> refuse(text("problem.101"));
+            case WriteResult.Conflict conflict -> refuse(context.texts().get("problem.105", conflict.key()));
             case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
             case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
         }

@@ -317,7 +317,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .get()
                 .shown()
                 .filter(node -> node.key().equals(path));
-        new WriteDialog(page, path, shown, access).show();
+        new WriteDialog(page, path, shown, access, node -> delete(List.of(node))).show();
     }
 
     /** Asks where keys of another cluster, or of this one's other API, shall go here. */

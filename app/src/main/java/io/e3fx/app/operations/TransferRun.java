@@ -1,32 +1,35 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.MutationTask;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.operations.TransferPlan.Item;
 import io.e3fx.app.operations.TransferPlan.Place;
+import io.e3fx.app.session.GroupWrite;
 import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.session.SingleWrites;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
-import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation.Group;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
- * Carries a plan out. Everything is made before anything is removed: whatever goes wrong, a value is in one of the
- * two places. A move removes only what it has copied, and only while it is what was copied.
+ * Applies a plan as a mutation with one group per key: the put of its target and, for a move, the delete of its source. Both
+ * are guarded by what the plan has read.
  */
 public final class TransferRun implements Job {
 
@@ -35,13 +38,8 @@ public final class TransferRun implements Job {
     private final OnExisting onExisting;
     private final OperationLimits limits;
     private final InstantSource clock;
-    private final Set<Key> made = ConcurrentHashMap.newKeySet();
-    private final Set<Key> removed = ConcurrentHashMap.newKeySet();
 
-    /** The lease granted here for each lease of another cluster. */
-    private final Map<Long, Long> grantedLeases = new ConcurrentHashMap<>();
-
-    /** To be run once. */
+    /** Prepares it. */
     public TransferRun(
             KeyAccess keys, TransferPlan plan, OnExisting onExisting, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
@@ -53,190 +51,136 @@ public final class TransferRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
+        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
         boolean isMove = plan.kind() == Transfer.Kind.MOVE;
-        int copies = plan.items().size() - plan.count(Place.MERGED) - plan.count(Place.SAME);
-        TaskSteps steps = new TaskSteps(monitor, copies + (isMove ? plan.items().size() : 0));
         if (onExisting == OnExisting.STOP && plan.count(Place.TAKEN) > 0) {
-            plan.items().stream()
-                    .filter(item -> item.place() == Place.TAKEN)
-                    .forEach(item -> steps.left(new TaskFailure.Exists(item.target())));
-            steps.stop();
+            task.stop();
         }
-        makeDirectories(steps);
-        steps.each(
-                keyGroups(),
-                limits.requestsInFlight(),
-                group -> group.stream().takeWhile(_ -> !steps.isOver()).forEachOrdered(item -> makeKey(item, steps)));
-        if (isMove) {
-            steps.each(keyItems(), limits.requestsInFlight(), item -> removeKey(item, steps));
-            removeDirectories(steps);
+        List<Item> items = new ArrayList<>();
+        Set<Key> keptDirectories = new HashSet<>();
+        Instant now = clock.instant();
+        for (Item item : plan.items()) {
+            Optional<TaskFailure> obstacle = obstacle(item, now);
+            if (obstacle.isPresent()) {
+                keptDirectories.addAll(item.source().key().ancestors());
+                if (!task.hasTransactions() || !item.source().isDirectory()) {
+                    task.skip(obstacle.get());
+                }
+            } else if (item.place() != Place.SAME) {
+                items.add(item);
+            }
         }
-        return steps.report();
+        // A target that is itself moved away is written after that, and only if it is free by then.
+        Set<Bytes> vacated = isMove && task.hasTransactions() ? sourceKeys() : Set.of();
+        items.sort(Comparator.<Item>comparingInt(item -> vacated.contains(item.target().bytes())
+                        ? item.target().bytes().size()
+                        : 0)
+                // A TTL is sent as it is now, so the shortest goes first.
+                .thenComparing(item -> item.source().lease() == 0
+                        ? item.source().expiration().orElse(Instant.MAX)
+                        : Instant.MAX));
+        List<Item> sent = new ArrayList<>();
+        List<Group> groups = new ArrayList<>();
+        for (Item item : items) {
+            List<Write> writes = new ArrayList<>();
+            put(item, vacated, now).ifPresent(writes::add);
+            if (isMove && !(item.source().isDirectory() && keptDirectories.contains(item.source().key()))) {
+                writes.add(delete(item.source()));
+            }
+            if (!writes.isEmpty()) {
+                sent.add(item);
+                groups.add(new Group(writes));
+            }
+        }
+        task.apply(groups, failed -> report(sent.get(failed.groupIndex()), failed, task));
+        return task.report();
     }
 
-    private List<Item> keyItems() {
+    private Set<Bytes> sourceKeys() {
         return plan.items().stream()
-                .filter(item -> !item.source().isDirectory())
-                .toList();
+                .map(Item::source)
+                .filter(source -> !source.isDirectory())
+                .map(source -> source.key().bytes())
+                .collect(Collectors.toSet());
     }
 
-    /** Keys that share a lease in another cluster are written one after the other: the first grants their new lease. */
-    private List<List<Item>> keyGroups() {
-        List<List<Item>> groups = new ArrayList<>();
-        Map<Long, List<Item>> byLease = new LinkedHashMap<>();
-        for (Item item : keyItems()) {
-            if (hasForeignLease(item.source())) {
-                byLease.computeIfAbsent(item.source().lease(), _ -> new ArrayList<>())
-                        .add(item);
-            } else {
-                groups.add(List.of(item));
+    /** Why an item is not even tried. */
+    private Optional<TaskFailure> obstacle(Item item, Instant now) {
+        Key source = item.source().key();
+        return switch (item.place()) {
+            case SAME, MERGED -> Optional.empty();
+            case BLOCKED ->
+                Optional.of(
+                        new TaskFailure.InTheWay(item.target(), item.existing().orElseThrow()));
+            case FREE, TAKEN -> {
+                if (item.place() == Place.TAKEN && onExisting != OnExisting.OVERWRITE) {
+                    yield Optional.of(new TaskFailure.Exists(item.target()));
+                }
+                yield ttl(item.source(), now).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(
+                                item.source().lease() != 0
+                                        ? new TaskFailure.UnknownTtl(source)
+                                        : new TaskFailure.RanOut(source));
             }
+        };
+    }
+
+    private Optional<Write> put(Item item, Set<Bytes> vacated, Instant now) {
+        if (item.place() == Place.MERGED) {
+            return Optional.empty();
         }
-        groups.addAll(byLease.values());
-        return groups;
-    }
-
-    private boolean hasForeignLease(KeyNode source) {
-        return source.lease() != 0 && plan.kind() == Transfer.Kind.TAKE_OVER;
-    }
-
-    private List<Item> directoryItems() {
-        return plan.items().stream().filter(item -> item.source().isDirectory()).toList();
-    }
-
-    private void makeDirectories(TaskSteps steps) {
-        for (Item item : directoryItems()) {
-            if (steps.isOver()) {
-                return;
-            }
-            switch (item.place()) {
-                case MERGED -> made.add(item.source().key());
-                case BLOCKED ->
-                    steps.left(new TaskFailure.InTheWay(
-                            item.target(), item.existing().orElseThrow()));
-                case FREE, SAME, TAKEN ->
-                    timeLeft(item.source())
-                            .ifPresentOrElse(
-                                    ttl -> make(item, steps, new Write.CreateDirectory(item.target(), ttl)),
-                                    () -> steps.left(
-                                            new TaskFailure.RanOut(item.source().key())));
-            }
-        }
-    }
-
-    private void makeKey(Item item, TaskSteps steps) {
-        Optional<Ttl> ttl = timeLeft(item.source());
-        if (ttl.isEmpty()) {
-            Key key = item.source().key();
-            steps.left(hasForeignLease(item.source()) ? new TaskFailure.UnknownTtl(key) : new TaskFailure.RanOut(key));
-            return;
+        Ttl ttl = ttl(item.source(), now).orElseThrow();
+        if (item.source().isDirectory()) {
+            return Optional.of(new Write.CreateDirectory(item.target(), ttl));
         }
         Bytes value = item.source().value().orElse(Bytes.EMPTY);
-        switch (item.place()) {
-            case FREE, MERGED -> make(item, steps, new Write.Create(item.target(), value, ttl.get()));
-            case TAKEN -> {
-                if (onExisting == OnExisting.OVERWRITE) {
-                    Condition asSeen =
-                            Condition.prevIndex(item.existing().orElseThrow().modifiedIndex());
-                    make(item, steps, new Write.Swap(item.target(), value, ttl.get(), asSeen));
-                } else {
-                    steps.left(new TaskFailure.Exists(item.target()));
-                }
-            }
-            case SAME -> {}
-            case BLOCKED ->
-                steps.left(
-                        new TaskFailure.InTheWay(item.target(), item.existing().orElseThrow()));
-        }
+        return Optional.of(
+                item.place() == Place.TAKEN && !vacated.contains(item.target().bytes())
+                        ? new Write.Swap(
+                                item.target(), value, ttl, same(item.existing().orElseThrow()))
+                        : new Write.Create(item.target(), value, ttl));
     }
 
-    private void make(Item item, TaskSteps steps, Write write) {
-        WriteResult result = plan.kind() == Transfer.Kind.RESTORE && write instanceof Write.Create
-                ? keys.restore(write.key(), write.value(), item.source().lease())
-                : keys.write(write);
-        if (result.isLeaseGone()) {
-            steps.left(new TaskFailure.RanOut(item.source().key()));
-            return;
-        }
-        if (result instanceof WriteResult.Done(Event event)) {
-            if (hasForeignLease(item.source()) && event.node().lease() != 0) {
-                grantedLeases.put(item.source().lease(), event.node().lease());
-            }
-            made.add(item.source().key());
-            steps.done();
-            return;
-        }
-        TaskFailure failure = TaskSteps.trouble(keys, item.target(), Optional.of(item.source()), result);
-        if (failure instanceof TaskFailure.Exists && item.source().isDirectory() && isDirectory(item.target())) {
-            // Someone has made it since: its content goes into it.
-            made.add(item.source().key());
-            steps.done();
-            return;
-        }
-        steps.left(failure);
-        if (failure instanceof TaskFailure.Exists && onExisting == OnExisting.STOP) {
-            steps.stop();
-        }
+    private static Write delete(KeyNode source) {
+        return source.isDirectory()
+                ? new Write.DeleteDirectory(source.key())
+                : new Write.DeleteIf(source.key(), same(source));
     }
 
-    private boolean isDirectory(Key path) {
-        return keys.read(path) instanceof io.e3fx.app.session.ReadResult.Found(KeyNode node, long _)
-                && node.isDirectory();
+    private static Condition same(KeyNode node) {
+        return Condition.prevIndex(node.modifiedIndex());
     }
 
-    private void removeKey(Item item, TaskSteps steps) {
-        Key key = item.source().key();
-        if (!made.contains(key)) {
-            return;
+    /** The lease or TTL of a copy; absent if the TTL is unknown or has expired since it was read. */
+    private Optional<Ttl> ttl(KeyNode source, Instant now) {
+        if (source.lease() != 0) {
+            return switch (plan.kind()) {
+                case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
+                case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
+                // Its owner may be renewing the lease, so the time since it was read is not subtracted.
+                case TAKE_OVER -> source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
+            };
         }
-        Condition asCopied = Condition.prevIndex(item.source().modifiedIndex());
-        WriteResult result = keys.write(new Write.DeleteIf(key, asCopied));
-        if (result instanceof WriteResult.Done) {
-            removed.add(key);
-            steps.done();
-        } else {
-            steps.left(TaskSteps.trouble(keys, key, Optional.empty(), result));
+        if (!source.expires()) {
+            return Optional.of(Ttl.NONE);
         }
-    }
-
-    /** The deepest first; one in which something was left stays without a word. */
-    private void removeDirectories(TaskSteps steps) {
-        List<Key> left = new ArrayList<>();
-        for (Item item : plan.items()) {
-            if (!item.source().isDirectory() && !removed.contains(item.source().key())) {
-                left.add(item.source().key());
-            }
-        }
-        for (Item item : directoryItems().reversed()) {
-            Key key = item.source().key();
-            if (steps.isOver()) {
-                return;
-            }
-            if (!made.contains(key) || left.stream().anyMatch(path -> path.isAtOrBelow(key))) {
-                continue;
-            }
-            WriteResult result = keys.write(new Write.DeleteDirectory(key));
-            if (result instanceof WriteResult.Done) {
-                steps.done();
-            } else {
-                left.add(key);
-                steps.left(TaskSteps.trouble(keys, key, Optional.empty(), result));
-            }
-        }
-    }
-
-    /** The lease or TTL of its copy; absent when the TTL is unknown or has run out since it was read. */
-    private Optional<Ttl> timeLeft(KeyNode node) {
-        if (hasForeignLease(node)) {
-            // Its owner may be renewing the lease, so the time since it was read is not subtracted.
-            return Optional.ofNullable(grantedLeases.get(node.lease()))
-                    .<Ttl>map(Ttl.OnLease::new)
-                    .or(() -> node.ttl().map(Ttl::of));
-        }
-        if (node.lease() != 0 || !node.expires()) {
-            return Optional.of(node.sameTtl());
-        }
-        Duration left = node.ttl().orElse(Duration.ZERO).minus(Duration.between(plan.readAt(), clock.instant()));
+        Duration left = source.ttl().orElse(Duration.ZERO).minus(Duration.between(plan.readAt(), now));
         return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
+    }
+
+    private void report(Item item, GroupWrite failed, MutationTask task) {
+        if (SingleWrites.isDirectoryThere(keys, failed.write(), failed.result())) {
+            task.done();
+            return;
+        }
+        boolean isPut = failed.write().key().equals(item.target()) && !(failed.write() instanceof Write.DeleteIf);
+        TaskFailure failure = failed.result().isLeaseGone()
+                ? new TaskFailure.RanOut(item.source().key())
+                : MutationTask.failure(failed, isPut ? Optional.of(item.source()) : Optional.empty());
+        task.fail(failure);
+        if (failure instanceof TaskFailure.Exists && onExisting == OnExisting.STOP) {
+            task.stop();
+        }
     }
 }

@@ -111,9 +111,12 @@ public final class TransferSurvey {
         Set<Key> targets = new HashSet<>();
         Set<Key> directories = new HashSet<>();
         Deque<Key> unread = new ArrayDeque<>();
+        Map<Key, KeyNode> existing = new HashMap<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
-            unread.add(route.target());
+            if (sources.get(i).directoryCount() < 2 || !readInPages(route.target(), existing, isCancelled)) {
+                unread.add(route.target());
+            }
             for (KeyNode node : sources.get(i).nodes()) {
                 Key target = route.place(node.key());
                 targets.add(target);
@@ -122,7 +125,6 @@ public final class TransferSurvey {
                 }
             }
         }
-        Map<Key, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             if (isCancelled.getAsBoolean()) {
                 return new Result.Cancelled();
@@ -153,6 +155,17 @@ public final class TransferSurvey {
             }
         }
         return new Result.Planned(TransferPlan.of(transfer, sources, existing, began));
+    }
+
+    /** Reads a v3 target at once, unless it is larger than a plan. Returns whether it did. */
+    private boolean readInPages(Key target, Map<Key, KeyNode> existing, BooleanSupplier isCancelled) {
+        if (keys.revisions().isPresent()
+                && new SubtreeReader(keys, limits.planned()).read(target, isCancelled, _ -> {})
+                        instanceof SubtreeReader.Result.Read(Subtree there)) {
+            there.nodes().forEach(node -> existing.put(node.key(), node));
+            return true;
+        }
+        return false;
     }
 
     /** Of a directory, which may be very large, the children where something shall go: no more than the plan has. */

@@ -1,19 +1,24 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.MutationTask;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
+import io.e3fx.app.session.InFlight;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.TtlRequests;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Gives several keys and directories another time to live; each is read first and changed only while it is the same. */
 public final class TtlRun implements Job {
@@ -62,35 +67,38 @@ public final class TtlRun implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
-        TaskSteps steps = new TaskSteps(monitor, paths.size());
-        steps.each(paths, limits.requestsInFlight(), path -> change(path, steps));
-        return steps.report();
+        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        Map<Key, KeyNode> found = new ConcurrentHashMap<>();
+        InFlight.each(paths, limits.requestsInFlight(), task::isOver, path -> {
+            switch (keys.read(path)) {
+                case ReadResult.Found(KeyNode node, var _) ->
+                    obstacle(node).ifPresentOrElse(task::skip, () -> found.put(path, node));
+                case ReadResult.Missing _ ->
+                    task.skip(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
+                case ReadResult.Failed failed -> task.skip(new TaskFailure.Failed(path, failed.problem()));
+            }
+        });
+        List<KeyNode> nodes =
+                paths.stream().map(found::get).filter(Objects::nonNull).toList();
+        task.apply(
+                nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
+                failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
+        TaskReport report = task.report();
+        // A task that ends while it reads has not come to know its other steps.
+        boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
+        return new TaskReport(
+                report.doneCount(), paths.size(), report.failures(), isCut ? TaskReport.End.CANCELLED : report.end());
     }
 
-    private void change(Key path, TaskSteps steps) {
-        switch (keys.read(path)) {
-            case ReadResult.Found(KeyNode node, long _) -> change(node, steps);
-            case ReadResult.Missing _ -> steps.left(new TaskFailure.Changed(path, Optional.empty(), Optional.empty()));
-            case ReadResult.Failed failed -> steps.left(new TaskFailure.Failed(path, failed.problem()));
-        }
-    }
-
-    private void change(KeyNode node, TaskSteps steps) {
+    private Optional<TaskFailure> obstacle(KeyNode node) {
         if (change instanceof Change.Longer && node.expiration().isEmpty()) {
-            steps.left(node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
-            return;
+            return Optional.of(
+                    node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
         }
         boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Forever);
-        if (!isQuiet && TtlRequests.sendsLostBytes(node)) {
-            steps.left(new TaskFailure.LostBytes(node.key()));
-            return;
-        }
-        WriteResult result = keys.write(request(node));
-        if (result instanceof WriteResult.Done) {
-            steps.done();
-        } else {
-            steps.left(TaskSteps.trouble(keys, node.key(), Optional.of(node), result));
-        }
+        return !isQuiet && TtlRequests.sendsLostBytes(node)
+                ? Optional.of(new TaskFailure.LostBytes(node.key()))
+                : Optional.empty();
     }
 
     private Write request(KeyNode node) {

@@ -10,6 +10,7 @@ import io.e3fx.app.operations.WriteForm.Method;
 import io.e3fx.app.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
@@ -22,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
@@ -40,6 +42,7 @@ final class WriteDialog extends RequestDialog {
 
     private final Page page;
     private final KeyAccess access;
+    private final Consumer<KeyNode> previewDelete;
     private final ComboBox<Method> method = new ComboBox<>();
     private final TextField key = new TextField();
     private final TextArea value = new FormArea();
@@ -53,8 +56,12 @@ final class WriteDialog extends RequestDialog {
     private final Label line = Nodes.label("", "command-text");
     private final Label answer = Nodes.label("", "write-answer");
 
-    /** Begins with a key, as it is shown. */
-    WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access) {
+    /**
+     * Begins with a key, as it is shown.
+     *
+     * @param previewDelete takes over a recursive v3 delete, which is guarded by the revision of its preview
+     */
+    WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
         super(
                 page.host().window(),
                 Icon.TERMINAL,
@@ -63,6 +70,7 @@ final class WriteDialog extends RequestDialog {
                 button(page.text("write.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
         this.page = page;
         this.access = access;
+        this.previewDelete = previewDelete;
         method.getItems().setAll(Method.values());
         method.setValue(Method.PUT);
         method.setConverter(new ChoiceNames<>(page.context().texts(), "write.method."));
@@ -119,11 +127,25 @@ final class WriteDialog extends RequestDialog {
     protected void send() {
         switch (form().read()) {
             case WriteForm.Reading.Wrong(var fault) -> refuse(text("write.fault." + fault));
+            case WriteForm.Reading.Ready(Write.DeleteTree tree)
+            when access.revisions().isPresent() ->
+                page.context().background().run(() -> access.read(tree.key()), read -> preview(tree.key(), read));
             case WriteForm.Reading.Ready(Write.DeleteTree tree) ->
                 page.safeguard().sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
             case WriteForm.Reading.Ready(Write write)
             when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
             case WriteForm.Reading.Ready(Write write) -> send(write);
+        }
+    }
+
+    private void preview(Key deleted, ReadResult read) {
+        switch (read) {
+            case ReadResult.Found found -> {
+                close();
+                previewDelete.accept(found.node());
+            }
+            case ReadResult.Missing _ -> refuse(page.text("problem.100", deleted));
+            case ReadResult.Failed failed -> refuse(page.context().sentences().apply(failed.problem()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
@@ -9,13 +10,22 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.SubtreeListing;
+import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Write;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** The keys of one cluster through its client. Thread-safe. */
-final class EtcdKeys implements KeyAccess, RetryingKeys.History {
+final class EtcdKeys implements KeyAccess {
 
     private static final String INTERRUPTED = "the window closed the connection";
 
@@ -23,8 +33,19 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
     private final ClusterAccess access;
     private final ClusterIdentity cluster;
     private final Runnable permissionsChanged;
+    private final Retries retries;
 
     EtcdKeys(ClusterClient client, ClusterAccess access, ClusterIdentity cluster, Runnable permissionsChanged) {
+        this(client, access, cluster, permissionsChanged, Retries.BRIEF);
+    }
+
+    private EtcdKeys(
+            ClusterClient client,
+            ClusterAccess access,
+            ClusterIdentity cluster,
+            Runnable permissionsChanged,
+            Retries retries) {
+        this.retries = retries;
         this.permissionsChanged = permissionsChanged;
         this.client = client;
         this.access = access;
@@ -33,17 +54,15 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
 
     @Override
     public KeyAccess persistent(BooleanSupplier isGivenUp) {
-        return new RetryingKeys(this, this, isGivenUp);
+        return new EtcdKeys(client, access, cluster, permissionsChanged, Retries.forTask(isGivenUp));
     }
 
     @Override
-    public long newestIndex() {
-        return cluster.newestIndex();
-    }
-
-    @Override
-    public List<Event> since(Key key, long index) throws EtcdException, InterruptedException {
-        return client.changes(key, index);
+    public Optional<Revisions> revisions() {
+        return client.transactions()
+                .flatMap(transactions -> client instanceof SubtreeListing pages
+                        ? Optional.of(new Revisions(transactions, pages, retries))
+                        : Optional.empty());
     }
 
     @Override
@@ -62,22 +81,49 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
 
     @Override
     public WriteResult write(Write write) {
-        return write(() -> client.write(write));
+        try {
+            Optional<Transactional> transactions = client.transactions();
+            return transactions.isPresent() ? result(transactions.get().apply(write, retries)) : writeV2(write);
+        } catch (InterruptedException _) {
+            return interrupted();
+        }
     }
 
-    private static ReadResult read(Request<KeyNode> request) {
+    @Override
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
+        Optional<Transactional> transactions = client.transactions();
+        if (transactions.isEmpty()) {
+            KeyAccess.super.apply(mutation, maxInFlight, isStopped, sink);
+            return;
+        }
+        BitSet reported = new BitSet();
         try {
-            Reply<KeyNode> reply = request.send();
+            transactions.get().apply(mutation, retries, isStopped, outcomes -> {
+                outcomes.forEach(outcome -> reported.set(outcome.groupIndex()));
+                sink.accept(outcomes.stream()
+                        .map(outcome -> new GroupWrite(outcome.groupIndex(), outcome.write(), result(outcome)))
+                        .toList());
+            });
+        } catch (InterruptedException _) {
+            WriteResult unknown = interrupted();
+            sink.accept(IntStream.range(0, mutation.groups().size())
+                    .filter(index -> !reported.get(index) && !mutation.groups().get(index).isImpliedByKeys())
+                    .mapToObj(index -> new GroupWrite(
+                            index, mutation.groups().get(index).writes().getFirst(), unknown))
+                    .toList());
+        }
+    }
+
+    private ReadResult read(Retries.Call<Reply<KeyNode>> request) {
+        try {
+            Reply<KeyNode> reply = retries.read(request);
             return new ReadResult.Found(reply.value(), reply.etcdIndex().orElse(0));
         } catch (EtcdException failure) {
             Problem problem = Problem.of(failure);
             // A key with lost bytes in its name exists, but nobody can ask for it.
             return problem instanceof Problem.Refused(var error)
                             && error.is(ErrorCode.KEY_NOT_FOUND)
-                            && !error.cause()
-                                    .map(Bytes::of)
-                                    .map(LostBytes::areIn)
-                                    .orElse(false)
+                            && !error.cause().map(Bytes::of).map(LostBytes::areIn).orElse(false)
                     ? new ReadResult.Missing(error.etcdIndex().orElse(0))
                     : new ReadResult.Failed(problem);
         } catch (InterruptedException _) {
@@ -86,24 +132,63 @@ final class EtcdKeys implements KeyAccess, RetryingKeys.History {
         }
     }
 
-    private static WriteResult write(Request<Event> request) {
+    /** v2 cannot read past states, so its events show whether a write was applied. A refresh has no event. */
+    private WriteResult writeV2(Write write) throws InterruptedException {
+        long since = cluster.newestIndex() + 1;
         try {
-            return new WriteResult.Done(request.send().value());
+            return new WriteResult.Done(retries.write(
+                    () -> client.write(write).value(),
+                    _ -> true,
+                    () -> client.changes(write.key(), since).stream()
+                            .filter(event -> isOf(write, event))
+                            .findFirst(),
+                    write.isGuarded() && !(write instanceof Write.Refresh)));
         } catch (EtcdException failure) {
-            return switch (Problem.of(failure)) {
-                case Problem.Unknown unknown -> new WriteResult.Unknown(unknown.details());
-                case Problem.Refused refused
-                when refused.error().is(ErrorCode.COMPARE_FAILED) -> new WriteResult.Conflict();
-                case Problem problem -> new WriteResult.NotDone(problem);
-            };
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return new WriteResult.Unknown(INTERRUPTED);
+            if (failure instanceof RefusedException refused && refused.error().is(ErrorCode.COMPARE_FAILED)) {
+                return new WriteResult.Conflict(
+                        write.key(),
+                        read(write.key()) instanceof ReadResult.Found(KeyNode current, var _)
+                                ? Optional.of(current)
+                                : Optional.empty());
+            }
+            return result(failure);
         }
     }
 
-    /** One request of the client. */
-    private interface Request<T> {
-        Reply<T> send() throws EtcdException, InterruptedException;
+    /** Whether a v2 write may have caused the event; an identical write of another client is as good. */
+    private static boolean isOf(Write write, Event event) {
+        boolean isRemoval = event.action().isRemoval();
+        return event.node().key().equals(write.key())
+                && switch (write) {
+                    case Write.Create _, Write.Set _, Write.Update _, Write.Swap _ ->
+                        !isRemoval && event.node().value().equals(Optional.of(write.value()));
+                    case Write.CreateDirectory _, Write.SetDirectory _, Write.UpdateDirectory _ ->
+                        !isRemoval && event.node().isDirectory();
+                    case Write.DeleteIf _, Write.Delete _, Write.DeleteDirectory _, Write.DeleteTree _ ->
+                        isRemoval && event.action() != Action.EXPIRE;
+                    case Write.CreateInOrder _, Write.Refresh _ -> false;
+                };
+    }
+
+    private static WriteResult result(Transactional.Outcome outcome) {
+        return switch (outcome) {
+            case Transactional.Outcome.Applied applied ->
+                new WriteResult.Done(applied.reply().value());
+            case Transactional.Outcome.Conflict conflict ->
+                new WriteResult.Conflict(conflict.write().key(), conflict.current());
+            case Transactional.Outcome.Failed failed -> result(failed.failure());
+        };
+    }
+
+    private static WriteResult result(EtcdException failure) {
+        Problem problem = Problem.of(failure);
+        return problem instanceof Problem.Unknown(String details)
+                ? new WriteResult.Unknown(details)
+                : new WriteResult.NotDone(problem);
+    }
+
+    private static WriteResult interrupted() {
+        Thread.currentThread().interrupt();
+        return new WriteResult.Unknown(INTERRUPTED);
     }
 }

@@ -5,9 +5,13 @@ import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Reads and writes keys of one cluster. Every method waits for the answer, so none is for the FX thread; failures are
@@ -43,12 +47,27 @@ public interface KeyAccess {
      */
     ReadResult list(Key directory, Listing listing);
 
-    /** Changes keys. All writes go through this method, so that a wrapper sees them all. */
+    /** Applies one write. */
     WriteResult write(Write write);
 
     /**
-     * The same keys for work on many of them: they wait, for a minute at most, while the cluster can not decide, and find
-     * out what has become of a write that was not answered.
+     * Applies a mutation: with transactions if there are {@link #revisions}, otherwise as {@link SingleWrites}.
+     *
+     * @param maxInFlight how many single writes are sent at a time
+     * @param isStopped asked before each request
+     * @param sink receives the results of each request, possibly on several threads
+     */
+    default void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
+        new SingleWrites(this, (_, write) -> write(write), isStopped, sink).apply(mutation, maxInFlight);
+    }
+
+    /** Absent for the v2 API, which has neither revisions nor transactions. */
+    default Optional<Revisions> revisions() {
+        return Optional.empty();
+    }
+
+    /**
+     * The same keys for a task: each request is repeated for up to a minute while the cluster is unavailable.
      *
      * @param isGivenUp ends the waiting
      */
@@ -76,7 +95,6 @@ public interface KeyAccess {
      * @param lease 0 if it had none
      */
     default WriteResult restore(Key key, Bytes value, long lease) {
-        WriteResult result = create(key, value, lease == 0 ? Ttl.NONE : new Ttl.OnLease(lease));
-        return result.isLeaseGone() ? create(key, value, Ttl.NONE) : result;
+        return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
     }
 }

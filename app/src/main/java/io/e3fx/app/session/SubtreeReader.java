@@ -7,12 +7,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
- * Reads a directory with all below it, one directory at a time: it ends at a bound, also in
- * the midst of an answer, or when it is told to. Immutable.
+ * Reads a directory with everything below it, in pages with v3 and one directory at a time with v2. It stops at a bound or
+ * when it is cancelled, even in the middle of a response. Immutable.
  */
 public final class SubtreeReader {
 
@@ -68,12 +69,53 @@ public final class SubtreeReader {
      * @param progress told how many nodes are read
      */
     public Result read(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
+        return keys.revisions()
+                .filter(_ -> !path.isOwn())
+                .flatMap(revisions -> readPages(revisions, path, isCancelled, progress))
+                .orElseGet(() -> readDirectories(path, isCancelled, progress));
+    }
+
+    /** Absent if nothing is below the path, which may then be a key. */
+    private Optional<Result> readPages(
+            Revisions revisions, Key path, BooleanSupplier isCancelled, IntConsumer progress) {
+        Inside inside = new Inside(isCancelled, progress, 1, 0);
+        List<KeyNode> nodes = new ArrayList<>(List.of(
+                new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0)));
+        try {
+            if (revisions.listAll(path, inside) instanceof io.e3fx.app.session.Result.Failed(Problem problem)) {
+                return Optional.of(new Result.Failed(problem));
+            }
+            if (inside.children.isEmpty()) {
+                return Optional.empty();
+            }
+            ReadResult own = path.isRoot() ? new ReadResult.Missing(0) : keys.read(path.own());
+            if (own instanceof ReadResult.Failed(Problem problem)) {
+                return Optional.of(new Result.Failed(problem));
+            }
+            if (own instanceof ReadResult.Found(KeyNode key, var _) && !key.isDirectory()) {
+                inside.child(key);
+            }
+        } catch (Enough _) {
+            return Optional.of(
+                    isCancelled.getAsBoolean()
+                            ? new Result.Cancelled()
+                            : new Result.TooLarge(1 + inside.children.size()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.of(new Result.Cancelled());
+        }
+        nodes.addAll(inside.children);
+        progress.accept(nodes.size());
+        return Optional.of(new Result.Read(new Subtree(nodes)));
+    }
+
+    private Result readDirectories(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
         List<KeyNode> nodes = new ArrayList<>();
         Deque<Key> unread = new ArrayDeque<>(List.of(path));
         long bytes = 0;
         while (!unread.isEmpty()) {
             Key next = unread.pop();
-            Inside inside = new Inside(isCancelled, nodes.size(), bytes);
+            Inside inside = new Inside(isCancelled, _ -> {}, nodes.size(), bytes);
             if (isCancelled.getAsBoolean()) {
                 return new Result.Cancelled();
             }
@@ -127,16 +169,18 @@ public final class SubtreeReader {
         }
     }
 
-    /** What is in one directory, as long as it is within the bounds. */
+    /** The nodes of one listing, as long as they are within the bounds. */
     private final class Inside implements Listing {
         private final BooleanSupplier isCancelled;
+        private final IntConsumer progress;
         private final int nodesBefore;
         private final long bytesBefore;
         private final List<KeyNode> children = new ArrayList<>();
         private long bytes;
 
-        Inside(BooleanSupplier isCancelled, int nodesBefore, long bytesBefore) {
+        Inside(BooleanSupplier isCancelled, IntConsumer progress, int nodesBefore, long bytesBefore) {
             this.isCancelled = isCancelled;
+            this.progress = progress;
             this.nodesBefore = nodesBefore;
             this.bytesBefore = bytesBefore;
         }
@@ -160,6 +204,7 @@ public final class SubtreeReader {
 
         @Override
         public void received(long count) {
+            progress.accept(nodesBefore + children.size());
             if (isCancelled.getAsBoolean()) {
                 throw new Enough();
             }

@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
@@ -290,7 +291,7 @@ class JournaledKeysTest {
 
     @Test
     void whatWasNotDoneIsNotInTheJournalAndWhatMayHaveBeenIs() {
-        cluster.answerNextWrite(new WriteResult.Conflict());
+        cluster.answerNextWrite(new WriteResult.Conflict(Key.of("/k"), Optional.empty()));
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
         cluster.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
@@ -380,9 +381,14 @@ class JournaledKeysTest {
     void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
         cluster.put("/a", "1");
         KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        move.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
-        cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
-        move.write(new Write.Delete(Key.of("/a")));
+        cluster.beforeEachWrite(write -> {
+            if (write instanceof Write.Delete) {
+                cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
+            }
+        });
+        Mutation.Group group = Mutation.Group.of(
+                new Write.Create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), new Write.Delete(Key.of("/a")));
+        move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {});
         assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRefusal.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 class OurV3WritesIT extends V3WritesIT {
 
     @Override
-    OneMember startMember(Path folder) throws IOException {
-        return OneMember.ofOurs(folder);
+    OneMember startMember(Path folder, String... flags) throws IOException {
+        return OneMember.ofOursWith(folder, flags);
     }
 }

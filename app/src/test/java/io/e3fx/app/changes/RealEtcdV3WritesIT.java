@@ -9,8 +9,8 @@ import java.nio.file.Path;
 class RealEtcdV3WritesIT extends V3WritesIT {
 
     @Override
-    OneMember startMember(Path folder) throws IOException {
+    OneMember startMember(Path folder, String... flags) throws IOException {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-        return OneMember.ofEtcdWithoutV2(folder);
+        return OneMember.ofEtcdWithoutV2(folder, flags);
     }
 }

@@ -20,7 +20,9 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Result;
+import io.e3fx.app.session.RunResult;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -30,6 +32,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +43,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +73,7 @@ abstract class V3WritesIT {
         public void progress(int doneCount, int totalCount) {}
     };
 
+    private final AtomicInteger requestCount = new AtomicInteger();
     private OneMember member;
     private CuttableProxy proxy;
     private Session session;
@@ -73,7 +81,7 @@ abstract class V3WritesIT {
     private V3Curl curl;
     private JournaledKeys keys;
 
-    abstract OneMember startMember(Path folder) throws IOException;
+    abstract OneMember startMember(Path folder, String... flags) throws IOException;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -81,8 +89,7 @@ abstract class V3WritesIT {
         member.awaitServing();
         proxy = new CuttableProxy();
         proxy.connect(member.port());
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
-        session = new Session(access, _ -> {}, _ -> {}, _ -> {}, CLOCK);
+        session = session(proxy.url());
         other = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
         curl = new V3Curl(member.url(), List.of());
     }
@@ -99,10 +106,9 @@ abstract class V3WritesIT {
     @BeforeEach
     void clear() {
         proxy.dropResponseIf(() -> false);
+        proxy.interceptRequests(_ -> CuttableProxy.Fate.FORWARD);
         curl.ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
-        JournalLimits limits = JournalLimits.defaults();
-        keys = new JournaledKeys(
-                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+        keys = journaled(session);
     }
 
     @Test
@@ -118,8 +124,7 @@ abstract class V3WritesIT {
     void aRejectedWriteRevokesTheNewLease() throws Exception {
         curl.put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
-                .isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600))).isInstanceOf(WriteResult.Conflict.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
 
@@ -169,9 +174,7 @@ abstract class V3WritesIT {
         curl.put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
         curl.put("/a", "theirs");
-        assertThat(take(Direction.UNDO).failures())
-                .extracting(TaskFailure::key)
-                .containsExactly(Key.of("/a"), Key.of("/b"));
+        assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(Key.of("/a"));
         assertThat(curl.get("/b")).isEqualTo("only copy");
     }
 
@@ -180,8 +183,7 @@ abstract class V3WritesIT {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
-                .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
+        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys()).containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
         assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
         assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain())
                 .as("skips the preview")
@@ -200,8 +202,7 @@ abstract class V3WritesIT {
     void anUnguardedDirectoryDeleteIsNotSentTwice() {
         curl.put("/d/old", "v");
         loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d"))))
-                .isInstanceOf(WriteResult.Unknown.class);
+        assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d")))).isInstanceOf(WriteResult.Done.class);
         assertThat(curl.get("/d/new")).isEqualTo("v");
     }
 
@@ -274,6 +275,224 @@ abstract class V3WritesIT {
         assertThat(plan(Kind.TAKE_OVER, "/a", "/b").detachedCount()).isEqualTo(2);
     }
 
+    @Test
+    void aMoveAndItsUndoAreOneRevisionEachAndCountOnlyKeys() throws Exception {
+        for (String key : List.of("/a", "/a/1", "/a/x/2", "/a/x/y/3")) {
+            curl.put(key, "v");
+        }
+        long before = revision();
+
+        assertThat(run(plan(Kind.MOVE, "/a", "/b"))).isEqualTo(allDone(4));
+        assertThat(revision()).isEqualTo(before + 1);
+        assertThat(take(Direction.UNDO)).isEqualTo(allDone(4));
+        assertThat(revision()).isEqualTo(before + 2);
+        assertThat(curl.get("/a")).isEqualTo("v");
+    }
+
+    @Test
+    void aMoveOntoItsOwnSourcesLosesNoValue() {
+        curl.put("/a/b/k", "upper");
+        curl.put("/a/b/b/k", "lower");
+
+        TransferPlan plan = plan(Kind.MOVE, "/a/b", "/a");
+        assertThat(new TransferRun(task(Activity.MOVE), plan, OnExisting.OVERWRITE, LIMITS, CLOCK).run(MONITOR))
+                .isEqualTo(allDone(2));
+        assertThat(List.of(curl.get("/a/k"), curl.get("/a/b/k"))).containsExactly("upper", "lower");
+
+        assertThat(take(Direction.UNDO)).isEqualTo(allDone(2));
+        assertThat(List.of(curl.get("/a/b/k"), curl.get("/a/b/b/k"))).containsExactly("upper", "lower");
+    }
+
+    @Test
+    void aMoveRemovesTheMarksOfItsDirectories() {
+        curl.put("/a", "etcdv3_dir_$2H#%gRe3*t");
+        curl.put("/a/empty", "etcdv3_dir_$2H#%gRe3*t");
+        curl.put("/a/k", "v");
+
+        assertThat(run(plan(Kind.MOVE, "/a", "/b"))).isEqualTo(allDone(1));
+
+        assertThat(keys.read(Key.of("/a"))).isInstanceOf(ReadResult.Missing.class);
+    }
+
+    @Test
+    void aSaveWithALostResponseIsFoundEvenIfItWasOverwritten() {
+        curl.put("/a", "old");
+        long shown = read("/a").modifiedIndex();
+        loseResponseWhen(() -> curl.get("/a").equals("mine"), () -> curl.put("/a", "theirs"));
+
+        assertThat(keys.save(Key.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
+                .isInstanceOfSatisfying(
+                        WriteResult.Done.class,
+                        done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
+                                .contains(Bytes.of("old")));
+        assertThat(curl.get("/a")).isEqualTo("theirs");
+    }
+
+    @Test
+    void aCreateWithALostResponseIsNotRepeatedAfterSomeoneDeletedTheKey() {
+        loseResponseWhen(
+                () -> curl.get("/a").equals("v"), () -> curl.ask("kv/deleterange", "{\"key\":\"L2E=\"}"));
+
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
+        assertThat(curl.get("/a")).isEmpty();
+    }
+
+    @Test
+    void aDelayedRequestThatOvertakesItsRepetitionIsReportedAsApplied() {
+        AtomicInteger sent = new AtomicInteger();
+        proxy.interceptRequests(bytes -> {
+            if (bytes.contains("delayed value") && sent.incrementAndGet() == 1) {
+                return CuttableProxy.Fate.DELAY;
+            }
+            if (bytes.contains("delayed value")) {
+                proxy.deliverDelayed();
+                while (curl.get("/a").isEmpty()) {
+                    Thread.onSpinWait();
+                }
+            }
+            return CuttableProxy.Fate.FORWARD;
+        });
+
+        assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
+                .isInstanceOf(WriteResult.Done.class);
+        assertThat(sent).hasValue(2);
+        assertThat(read("/a").version()).isOne();
+    }
+
+    @Test
+    void requestsSentByHandAreUndone() throws Exception {
+        long lease = putLeased("/a", "/d/1", "/d/2");
+
+        assertThat(send("put", "{'key':'L2E=','value':'eA=='}")).doesNotContain("prev_kv");
+        send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
+        send("txn", "{'compare':[{'key':'L2E=','target':'VALUE','value':'eA=='}],'success':["
+                + "{'request_put':{'key':'L2I=','value':'eA=='}},{'request_delete_range':{'key':'L2E='}}],"
+                + "'failure':[{'request_put':{'key':'L2M=','value':'eA=='}}]}");
+        send("deleterange", "{'key':'L2M='}");
+
+        List<JournalEntry> entries = keys.keeper().journal().entries();
+        assertThat(entries).extracting(entry -> entry.items().size()).containsExactly(1, 2, 2);
+        for (JournalEntry entry : entries.reversed()) {
+            assertThat(new UndoRun(keys, entry, Direction.UNDO).run(MONITOR).failures())
+                    .isEmpty();
+        }
+        assertThat(keysOf(lease)).containsExactly("/a", "/d/1", "/d/2");
+        assertThat(List.of(curl.get("/a"), curl.get("/b"))).containsExactly("v", "");
+    }
+
+    @Test
+    void aRequestThatDeletesMoreThanTheJournalKeepsCannotBeUndone() throws Exception {
+        JournalLimits limits = new JournalLimits(10, 1000, new SubtreeReader.Bounds(2, 1000));
+        keys = new JournaledKeys(
+                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+        putLeased("/d/1", "/d/2", "/d/3");
+
+        send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
+
+        assertThat(take(Direction.UNDO).failures())
+                .containsExactly(new TaskFailure.Impossible(Key.of("/d/"), UndoRefusal.TOO_LARGE));
+    }
+
+    @Test
+    void aPlanReadsItsDirectoriesInPages() {
+        assertThat(run(restore(300, i -> "/a/" + i + "/k", 1, _ -> 0))).isEqualTo(allDone(300));
+        assertThat(run(plan(Kind.COPY, "/a", "/b"))).isEqualTo(allDone(300));
+        requestCount.set(0);
+
+        assertThat(plan(Kind.COPY, "/a", "/b").count(TransferPlan.Place.SAME)).isEqualTo(300);
+
+        assertThat(requestCount).hasValueLessThan(15);
+    }
+
+    @Test
+    @Timeout(300)
+    void fiftyThousandKeysWhoseLeasesAreGoneAreRestoredAndUndoneInBatches() {
+        int transactions = Math.ceilDiv(50_000, 128);
+        requestCount.set(0);
+
+        assertThat(run(restore(50_000, i -> "/big/" + i, 1, i -> 1000 + i))).isEqualTo(allDone(50_000));
+        assertThat(read("/big/49999").expires()).isFalse();
+        assertThat(take(Direction.UNDO)).isEqualTo(allDone(50_000));
+
+        assertThat(keys.read(Key.of("/big"))).isInstanceOf(ReadResult.Missing.class);
+        // After a pause a write is preceded by a read that identifies the cluster.
+        assertThat(requestCount).hasValueLessThan(4 * transactions + 20);
+    }
+
+    @Test
+    void operationsAdaptToTheLimitsOfTheServer(@TempDir Path folder) throws Exception {
+        try (OneMember limited = startMember(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
+                Session there = session(limited.awaitServing().url())) {
+            keys = journaled(there);
+            assertThat(run(restore(80, i -> "/d/" + i, 1, _ -> 0))).isEqualTo(allDone(80));
+            assertThat(keys.read(Key.of("/d"))).isInstanceOf(ReadResult.Found.class);
+
+            assertThat(run(plan(Kind.MOVE, "/d", "/e"))).isEqualTo(allDone(80));
+            assertThat(take(Direction.UNDO)).isEqualTo(allDone(80));
+            assertThat(run(restore(100, i -> "/large/" + i, 40_000, _ -> 0))).isEqualTo(allDone(100));
+
+            assertThat(run(restore(1, _ -> "/huge", 3_000_000, _ -> 0)).failures())
+                    .singleElement()
+                    .isInstanceOf(TaskFailure.Failed.class);
+        }
+    }
+
+    @Test
+    void anOperationWithinRaisedLimitsIsOneRevision(@TempDir Path folder) throws Exception {
+        try (OneMember raised = startMember(folder, "--max-txn-ops=1000");
+                Session there = session(raised.awaitServing().url())) {
+            keys = journaled(there);
+
+            run(restore(1000, i -> "/d/" + i, 1, _ -> 0));
+
+            assertThat(read("/d/999").modifiedIndex()).isEqualTo(read("/d/0").modifiedIndex());
+        }
+    }
+
+    private Session session(String url) {
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url)).with(ApiVersion.V3);
+        return new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet(), CLOCK);
+    }
+
+    private static JournaledKeys journaled(Session of) {
+        JournalLimits limits = JournalLimits.defaults();
+        return new JournaledKeys(
+                of.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+    }
+
+    private static TaskReport allDone(int count) {
+        return new TaskReport(count, count, List.of(), TaskReport.End.COMPLETE);
+    }
+
+    private static TransferPlan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {
+        Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
+        List<TransferPlan.Item> items = IntStream.range(0, count)
+                .mapToObj(i -> new KeyNode(
+                        Key.of(name.apply(i)),
+                        value,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        1,
+                        1,
+                        lease.applyAsLong(i),
+                        1))
+                .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
+                .toList();
+        return new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of());
+    }
+
+    /** Sends JSON with single quotes as the Requests pane does, and returns the response. */
+    private String send(String method, String json) {
+        RawRequest request = RawRequest.parse("POST", "/v3/kv/" + method, Optional.of(json.replace('\'', '"')));
+        return ((RunResult.Answered) keys.run(request, session::run)).reply().body();
+    }
+
+    private long revision() throws Exception {
+        return other.confirm().etcdIndex().orElseThrow();
+    }
+
     private DeletionRun deletion(String directory) throws InterruptedException {
         OptionalLong revision = ((Result.Done<OptionalLong>) session.revision()).value();
         return new DeletionRun(task(Activity.DELETE), List.of(read(directory)), revision, LIMITS);
@@ -302,9 +521,7 @@ abstract class V3WritesIT {
     }
 
     private List<String> keysOf(long lease) throws Exception {
-        return other.leases().read(lease).orElseThrow().keys().stream()
-                .map(Key::toString)
-                .toList();
+        return other.leases().read(lease).orElseThrow().keys().stream().map(Key::toString).toList();
     }
 
     private KeyNode read(String path) {
@@ -316,8 +533,8 @@ abstract class V3WritesIT {
     }
 
     private TransferPlan plan(Kind kind, String source, String target) {
-        var result = new TransferSurvey(keys, LIMITS, CLOCK)
-                .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
+        var result =
+                new TransferSurvey(keys, LIMITS, CLOCK).survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

@@ -79,7 +79,10 @@ class TtlViewModelTest {
         show("/k", Ttl.NONE);
         keys.put("/k", "theirs");
         model.set(Duration.ofSeconds(60), Notice.TELL);
-        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Wrong(new WriteResult.Conflict()));
+        assertThat(model.outcomeProperty().get())
+                .isInstanceOfSatisfying(
+                        Outcome.Wrong.class,
+                        wrong -> assertThat(wrong.result()).isInstanceOf(WriteResult.Conflict.class));
         assertThat(reads).hasValue(1);
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
     }

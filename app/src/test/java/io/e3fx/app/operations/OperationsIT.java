@@ -2,6 +2,7 @@ package io.e3fx.app.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.changes.ChangesViewModel;
 import io.e3fx.app.changes.Job;
@@ -19,7 +20,10 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.Subtree;
+import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
@@ -34,9 +38,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,8 +53,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Plans and times to live on a real member; which one, the subclasses say. */
+/** Operations on a real member, through both APIs; tests without a parameter are about what only v2 has. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OperationsIT {
 
@@ -53,7 +64,7 @@ abstract class OperationsIT {
 
     private final InstantSource clock = InstantSource.system();
     private Optional<OneMember> member = Optional.empty();
-    private Session session;
+    private final Map<ApiVersion, Session> sessions = new EnumMap<>(ApiVersion.class);
     private V2Client other;
     private KeyAccess keys;
 
@@ -64,8 +75,10 @@ abstract class OperationsIT {
     void start(@TempDir Path folder) throws Exception {
         member = Optional.of(startMember(folder));
         List<Endpoint> endpoints = List.of(Endpoint.parse(member.get().url()));
-        session = session(endpoints);
-        keys = session.keys();
+        for (ApiVersion api : ApiVersion.values()) {
+            sessions.put(api, session(endpoints, api));
+        }
+        use(ApiVersion.V2);
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
         while (!(keys.write(new Write.Set(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteResult.Done)) {
@@ -76,8 +89,8 @@ abstract class OperationsIT {
 
     @AfterAll
     void stop() throws Exception {
-        if (session != null) {
-            session.close();
+        sessions.values().forEach(Session::close);
+        if (other != null) {
             other.close();
         }
         if (member.isPresent()) {
@@ -87,8 +100,11 @@ abstract class OperationsIT {
 
     @BeforeEach
     void clear() {
-        keys.write(new Write.DeleteTree(Key.of("/a")));
-        keys.write(new Write.DeleteTree(Key.of("/b")));
+        for (Session session : sessions.values()) {
+            session.keys().write(new Write.DeleteTree(Key.of("/a")));
+            session.keys().write(new Write.DeleteTree(Key.of("/b")));
+        }
+        use(ApiVersion.V2);
     }
 
     @Test
@@ -105,21 +121,21 @@ abstract class OperationsIT {
         assertThat(keys.read(Key.of("/a/d/k"))).isInstanceOf(ReadResult.Missing.class);
     }
 
-    @Test
-    void whatChangedBetweenPlanAndRunIsLeftOnBothSides() throws Exception {
-        other.set("/a/k", "1");
-        other.set("/a/l", "1");
-        other.set("/b/l", "old");
+    @ParameterizedTest
+    @EnumSource
+    void whatChangedBetweenPlanAndRunIsLeftOnBothSides(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
+        set("/a/l", "1");
+        set("/b/l", "old");
         TransferPlan plan = plan(Kind.MOVE);
-        other.set("/a/k", "theirs");
-        other.set("/b/l", "newer");
+        set("/a/k", "theirs");
+        set("/b/l", "newer");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
-        assertThat(report.failures())
-                .extracting(TaskFailure::key)
-                .containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
-        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("theirs"));
-        assertThat(other.get("/b/l").value().value()).contains(Bytes.of("newer"));
-        assertThat(other.get("/a/l").value().value()).contains(Bytes.of("1"));
+        assertThat(report.failures()).extracting(TaskFailure::key).containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
+        assertThat(read("/a/k").value()).contains(Bytes.of("theirs"));
+        assertThat(read("/b/l").value()).contains(Bytes.of("newer"));
+        assertThat(read("/a/l").value()).contains(Bytes.of("1"));
     }
 
     @Test
@@ -145,10 +161,8 @@ abstract class OperationsIT {
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.Refresh(
-                            Key.of("/a/k"),
-                            new Ttl.Seconds(5),
-                            Optional.of(Condition.prevIndex(read.modifiedIndex())))))
-                    .isEqualTo(new WriteResult.Conflict());
+                            Key.of("/a/k"), new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modifiedIndex())))))
+                    .isInstanceOf(WriteResult.Conflict.class);
             keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modifiedIndex());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
@@ -169,11 +183,13 @@ abstract class OperationsIT {
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
 
-    @Test
-    void aMemberThatIsGoneEndsTheTaskAndNothingIsRemoved() throws Exception {
-        other.set("/a/k", "1");
+    @ParameterizedTest
+    @EnumSource
+    void aMemberThatIsGoneEndsTheTaskAndNothingIsRemoved(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
         TransferPlan plan = plan(Kind.MOVE);
-        try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"))) {
+        try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"), api)) {
             TaskReport report =
                     new TransferRun(nobody.keys(), plan, OnExisting.STOP, LIMITS, clock).run(new Watcher(_ -> false));
             assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
@@ -183,13 +199,15 @@ abstract class OperationsIT {
                             TaskFailure.Failed.class,
                             failed -> assertThat(failed.problem()).isInstanceOf(Problem.Unreachable.class));
         }
-        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("1"));
+        assertThat(read("/a/k").value()).contains(Bytes.of("1"));
     }
 
-    @Test
-    void aMoveIsUndoneAsOneExceptWhatSomeoneHasChangedSince() throws Exception {
-        other.set("/a/k", "1");
-        other.set("/a/l", "2", new Ttl.Seconds(300));
+    @ParameterizedTest
+    @EnumSource
+    void aMoveIsUndoneAsOneExceptWhatSomeoneHasChangedSince(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
+        set("/a/l", "2", new Ttl.Seconds(300));
         Undone undone = new Undone();
         Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
         ChangesViewModel changes =
@@ -199,7 +217,7 @@ abstract class OperationsIT {
                         .run(new Watcher(_ -> false))
                         .isAllDone())
                 .isTrue();
-        other.set("/b/k", "theirs");
+        set("/b/k", "theirs");
         changes.takeNext(Journal.Direction.UNDO, undone);
         assertThat(undone.reports).hasSize(1);
         assertThat(undone.reports.getFirst().failures())
@@ -208,10 +226,136 @@ abstract class OperationsIT {
                             assertThat(changed.key()).isEqualTo(Key.of("/b/k"));
                             assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
                         }));
-        assertThat(other.get("/b").value().nodes()).extracting(KeyNode::key).containsExactly(Key.of("/b/k"));
-        assertThat(other.get("/b/k").value().value()).contains(Bytes.of("theirs"));
-        assertThat(other.get("/a/k").value().value()).contains(Bytes.of("1"));
-        assertThat(other.get("/a/l").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(280));
+        assertThat(values("/b")).containsOnlyKeys("/b/k");
+        assertThat(read("/b/k").value()).contains(Bytes.of("theirs"));
+        assertThat(values("/a").get("/a/k"))
+                .as("only v3 can leave the whole move of a key")
+                .isEqualTo(api == ApiVersion.V2 ? "1" : null);
+        assertThat(read("/a/l").ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(280));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyOperationIsUndoneAndRedone(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
+        set("/a/d/l", "2", new Ttl.Seconds(300));
+        set("/b/k", "old");
+        List<Function<KeyAccess, Job>> operations = List.of(
+                access -> new TransferRun(access, plan(Kind.COPY), OnExisting.OVERWRITE, LIMITS, clock),
+                access -> new TransferRun(access, plan(Kind.MOVE), OnExisting.OVERWRITE, LIMITS, clock),
+                access -> new DeletionRun(access, List.of(read("/a"), read("/b/k")), LIMITS));
+        Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+        ChangesViewModel changes =
+                new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
+        Map<String, String> before = values("/a", "/b");
+        Undone undone = new Undone();
+        for (Function<KeyAccess, Job> operation : operations) {
+            KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+            undone.reports.add(operation.apply(together).run(new Watcher(_ -> false)));
+            Map<String, String> after = values("/a", "/b");
+            assertThat(after).isNotEqualTo(before);
+
+            changes.takeNext(Journal.Direction.UNDO, undone);
+            assertThat(values("/a", "/b")).isEqualTo(before);
+            changes.takeNext(Journal.Direction.REDO, undone);
+            assertThat(values("/a", "/b")).isEqualTo(after);
+            changes.takeNext(Journal.Direction.UNDO, undone);
+            assertThat(read("/a/d/l").expires()).isTrue();
+        }
+        assertThat(undone.reports).hasSize(12).allMatch(TaskReport::isAllDone);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTtlIsSetExtendedAndRemoved(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
+        set("/a/l", "2");
+        Duration hour = Duration.ofHours(1);
+
+        changeTtl(new TtlRun.Change.To(hour), TtlRun.Notice.TELL);
+        changeTtl(new TtlRun.Change.Longer(hour), TtlRun.Notice.QUIET);
+        assertThat(read("/a/l").ttl().orElseThrow()).isGreaterThan(hour);
+        changeTtl(new TtlRun.Change.Forever(), TtlRun.Notice.TELL);
+
+        assertThat(read("/a/k").expires()).isFalse();
+        assertThat(values("/a")).isEqualTo(Map.of("/a/k", "1", "/a/l", "2"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aConflictNamesTheKeyAndItsValue(ApiVersion api) {
+        use(api);
+        set("/a/k", "1");
+        long shown = read("/a/k").modifiedIndex();
+        set("/a/k", "theirs");
+
+        assertThat(keys.save(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
+                .isEqualTo(new WriteResult.Conflict(Key.of("/a/k"), Optional.of(read("/a/k"))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSaveWhoseRequestOrResponseIsLostIsAppliedOnce(ApiVersion api) throws Exception {
+        use(api);
+        set("/a/k", "old");
+        AtomicInteger sent = new AtomicInteger();
+        AtomicBoolean wasLost = new AtomicBoolean();
+        try (CuttableProxy proxy = new CuttableProxy();
+                Session cut = session(Endpoint.parseList(proxy.url()), api)) {
+            proxy.connect(member.orElseThrow().port());
+            proxy.interceptRequests(bytes -> bytes.contains("saved") && sent.incrementAndGet() == 1
+                    ? CuttableProxy.Fate.DROP
+                    : CuttableProxy.Fate.FORWARD);
+            proxy.dropResponseIf(() -> values("/a").containsValue("saved") && !wasLost.getAndSet(true));
+            KeyNode shown = ((ReadResult.Found) cut.keys().read(Key.of("/a/k"))).node();
+
+            assertThat(cut.keys()
+                            .persistent(() -> false)
+                            .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modifiedIndex()))
+                    .isInstanceOfSatisfying(
+                            WriteResult.Done.class,
+                            done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
+                                    .contains(Bytes.of("old")));
+        }
+        assertThat(wasLost).isTrue();
+        assertThat(sent).hasValue(2);
+    }
+
+    private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
+        List<Key> paths = List.of(Key.of("/a/k"), Key.of("/a/l"));
+        assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
+                .isEqualTo(new TaskReport(2, 2, List.of(), TaskReport.End.COMPLETE));
+    }
+
+    private void use(ApiVersion api) {
+        keys = sessions.get(api).keys();
+    }
+
+    private void set(String key, String value) {
+        set(key, value, Ttl.NONE);
+    }
+
+    private void set(String key, String value, Ttl ttl) {
+        assertThat(keys.write(new Write.Set(Key.of(key), Bytes.of(value), ttl))).isInstanceOf(WriteResult.Done.class);
+    }
+
+    private KeyNode read(String key) {
+        return ((ReadResult.Found) keys.read(Key.of(key))).node();
+    }
+
+    private Map<String, String> values(String... directories) {
+        Map<String, String> values = new TreeMap<>();
+        for (String directory : directories) {
+            if (new SubtreeReader(keys, LIMITS.planned()).read(Key.of(directory), () -> false, _ -> {})
+                    instanceof SubtreeReader.Result.Read(Subtree subtree)) {
+                subtree.nodes()
+                        .forEach(node -> node.value()
+                                .ifPresent(value -> values.put(node.key().text(), value.text())));
+            }
+        }
+        return values;
     }
 
     private static final class Undone implements ChangesViewModel.Talk {
@@ -238,13 +382,13 @@ abstract class OperationsIT {
         }
     }
 
-    private Session session(List<Endpoint> endpoints) {
-        return new Session(ClusterAccess.of(endpoints), _ -> {}, _ -> {}, _ -> {}, clock);
+    private Session session(List<Endpoint> endpoints, ApiVersion api) {
+        return new Session(ClusterAccess.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {}, clock);
     }
 
     private TransferPlan plan(Kind kind) {
-        TransferSurvey.Result result = new TransferSurvey(keys, LIMITS, clock)
-                .survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
+        TransferSurvey.Result result =
+                new TransferSurvey(keys, LIMITS, clock).survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A keyspace in memory that keeps the contract of {@link KeyAccess}. Nothing expires by itself. Thread-safe. */
-public final class FakeKeys implements KeyAccess, RetryingKeys.History {
+public final class FakeKeys implements KeyAccess {
 
     private static final Instant EPOCH = Instant.EPOCH;
 
@@ -121,12 +121,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
         return etcdIndex;
     }
 
-    @Override
-    public synchronized long newestIndex() {
-        return etcdIndex;
-    }
-
-    @Override
+    /** The changes of a key from this index on. */
     public synchronized List<Event> since(Key key, long index) {
         return events.stream()
                 .filter(event -> event.node().key().equals(key))
@@ -246,7 +241,7 @@ public final class FakeKeys implements KeyAccess, RetryingKeys.History {
                                 || wanted.prevIndex().getAsLong() == node.modifiedIndex())
                         && (wanted.prevValue().isEmpty() || wanted.prevValue().equals(node.value())))
                 .orElse(true);
-        return holds ? new WriteResult.Done(write.get()) : new WriteResult.Conflict();
+        return holds ? new WriteResult.Done(write.get()) : new WriteResult.Conflict(node.key(), Optional.of(node));
     }
 
     private Event put(Action action, Key key, Bytes value, Ttl ttl) {

@@ -91,7 +91,7 @@ class SessionIT {
         long modifiedIndex = ((WriteResult.Done) created).event().node().modifiedIndex();
         other.set("/k", "2");
         assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modifiedIndex))
-                .isEqualTo(new WriteResult.Conflict());
+                .isInstanceOf(WriteResult.Conflict.class);
         assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteResult.NotDone.class,

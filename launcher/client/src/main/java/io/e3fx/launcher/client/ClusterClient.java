@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The keys and members of one cluster, by whichever of etcd's APIs. Thread-safe. Methods that ask the cluster block, throw
@@ -38,6 +39,11 @@ public interface ClusterClient extends AutoCloseable {
 
     /** Changes keys. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException;
+
+    /** Atomic writes of several keys; absent where the API has none. */
+    default Optional<Transactional> transactions() {
+        return Optional.empty();
+    }
 
     /** The changes of a key from this index on, oldest first, up to now. */
     List<Event> changes(Key key, long since) throws EtcdException, InterruptedException;

@@ -37,6 +37,11 @@ public record EtcdError(
         return message.endsWith("lease not found");
     }
 
+    /** Whether the v3 quota is exceeded. etcd applies the transaction that exceeds it, and returns this error anyway. */
+    public boolean isNoSpace() {
+        return message.contains("database space exceeded");
+    }
+
     /** Whether a v3 request had no user, or one whose login was rejected. */
     public boolean needsLogin() {
         return message.contains(AUTHENTICATION_FAILED) || message.contains("user name is empty");

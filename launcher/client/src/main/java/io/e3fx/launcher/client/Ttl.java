@@ -51,6 +51,30 @@ public sealed interface Ttl {
     }
 
     /**
+     * The lease that a deleted key had, or no TTL if that lease no longer exists.
+     *
+     * @param lease its ID
+     */
+    record FormerLease(long lease) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * A TTL that keys from another cluster share: in the v3 API a mutation grants one lease for all of them.
+     *
+     * @param sourceLease the ID of their lease in the other cluster
+     */
+    record Shared(long sourceLease, Ttl ttl) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return ttl.time();
+        }
+    }
+
+    /**
      * A number of seconds.
      *
      * @param seconds 0 or more; 0 is gone at the cluster's next look, within half a second

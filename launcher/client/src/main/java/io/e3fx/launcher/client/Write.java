@@ -14,6 +14,21 @@ public sealed interface Write {
         return Bytes.EMPTY;
     }
 
+    /** The TTL or lease that it sets; none where the request has no TTL. */
+    default Ttl ttl() {
+        return Ttl.NONE;
+    }
+
+    /** Whether sending it twice is safe: the second request is rejected, or changes nothing more. */
+    default boolean isGuarded() {
+        return switch (this) {
+            case Create _, CreateDirectory _, Swap _, DeleteIf _, DeleteDirectory _, UpdateDirectory _ -> true;
+            case Refresh refresh -> refresh.condition().isPresent();
+            case DeleteTree tree -> tree.maxRevision().isPresent();
+            case Set _, Update _, CreateInOrder _, SetDirectory _, Delete _ -> false;
+        };
+    }
+
     /** Makes or replaces a key, whatever was there; not a directory. */
     record Set(Key key, Bytes value, Ttl ttl) implements Write {}
 

@@ -21,10 +21,15 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3Calls;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -207,18 +212,15 @@ class V3ClientIT {
                 client.write(new Write.Create(Key.of("/w/a"), binary, Ttl.NONE)).value();
         assertThat(made.action()).isEqualTo(Action.CREATE);
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
-        refused(client, new Write.Create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE), ErrorCode.KEY_EXISTS);
+        conflicts(client, new Write.Create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
         long index = made.node().modifiedIndex();
         Event swapped = client.write(new Write.Swap(
                         Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
                 .value();
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        refused(
-                client,
-                new Write.Swap(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Condition.prevIndex(index)),
-                ErrorCode.COMPARE_FAILED);
-        refused(client, new Write.DeleteIf(Key.of("/w/a"), Condition.prevIndex(index)), 101);
-        refused(client, new Write.Update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE), ErrorCode.KEY_NOT_FOUND);
+        conflicts(client, new Write.Swap(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Condition.prevIndex(index)));
+        conflicts(client, new Write.DeleteIf(Key.of("/w/a"), Condition.prevIndex(index)));
+        conflicts(client, new Write.Update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE));
         refused(client, new Write.DeleteDirectory(Key.of("/w")), ErrorCode.DIRECTORY_NOT_EMPTY);
         assertThat(client.changes(Key.of("/w/a"), index))
                 .extracting(event -> event.node().value().orElse(Bytes.of("")))
@@ -233,7 +235,7 @@ class V3ClientIT {
                 .as("of a key that came and went")
                 .containsExactly(Action.CREATE, Action.DELETE);
         client.write(new Write.DeleteTree(Key.of("/w")));
-        refused(client, new Write.Delete(Key.of("/w/a")), ErrorCode.KEY_NOT_FOUND);
+        conflicts(client, new Write.Delete(Key.of("/w/a")));
         assertThat(client.changes(Key.of("/w/a"), swapped.node().modifiedIndex() + 1))
                 .extracting(Event::action)
                 .containsExactly(Action.DELETE);
@@ -325,10 +327,7 @@ class V3ClientIT {
             long revision = user.write(new Write.Set(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
                     .etcdIndex()
                     .orElseThrow();
-            refused(
-                    user,
-                    new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision - 1)),
-                    ErrorCode.COMPARE_FAILED);
+            conflicts(user, new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision - 1)));
             user.write(new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
         }
@@ -471,6 +470,13 @@ class V3ClientIT {
                 .ask(
                         V3Method.TXN,
                         TxnRequest.newBuilder().addSuccess(op(key, value)).build());
+    }
+
+    private static void conflicts(V3Client client, Write write) throws InterruptedException {
+        assertThat(client.transactions().orElseThrow().apply(write, Retries.NONE))
+                .isInstanceOfSatisfying(
+                        Transactional.Outcome.Conflict.class,
+                        conflict -> assertThat(conflict.write()).isEqualTo(write));
     }
 
     private static void refused(V3Client client, Write write, int code) {

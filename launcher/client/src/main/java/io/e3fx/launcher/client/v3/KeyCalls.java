@@ -9,6 +9,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -46,13 +47,17 @@ public final class KeyCalls {
      * @return absent for a write that takes several requests, or has no meaning in this API
      */
     public static Optional<RawRequest> of(Write write) {
-        long lease = -Transactions.seconds(write);
-        return Transactions.request(write, lease).map(transaction -> {
-            // A deletion needs no comparison: its answer tells whether the key was there.
-            boolean isPlain = transaction.getSuccessCount() == 1
-                    && (transaction.getCompareCount() == 0 || write instanceof Write.Delete);
-            return isPlain ? plain(transaction.getSuccess(0)) : request("kv/txn", transaction.toBuilder());
-        });
+        if (!TxnPart.isPossible(write)) {
+            return Optional.empty();
+        }
+        long seconds = MutationLeases.grantedSeconds(write);
+        TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.named(write), true);
+        // A deletion needs no comparison: its answer tells whether the key was there.
+        boolean isPlain = part.operations().size() == 1 && (part.compares().isEmpty() || write instanceof Write.Delete);
+        return Optional.of(
+                isPlain
+                        ? plain(part.operations().getFirst())
+                        : request("kv/txn", TxnPart.request(List.of(part), false).toBuilder()));
     }
 
     private static RawRequest plain(RequestOp change) {

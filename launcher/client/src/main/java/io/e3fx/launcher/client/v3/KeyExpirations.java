@@ -3,7 +3,6 @@ package io.e3fx.launcher.client.v3;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.LeaseGrantRequest;
-import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,16 +54,5 @@ final class KeyExpirations {
                         LeaseGrantRequest.newBuilder().setTTL(seconds).build())
                 .value()
                 .getID();
-    }
-
-    /** Revokes a lease without keys; if that fails, it ends by itself. */
-    static void drop(V3Calls calls, long lease) throws InterruptedException {
-        try {
-            var _ = calls.ask(
-                    V3Method.REVOKE,
-                    LeaseRevokeRequest.newBuilder().setID(lease).build());
-        } catch (EtcdException _) {
-            // The lease ends with its time.
-        }
     }
 }

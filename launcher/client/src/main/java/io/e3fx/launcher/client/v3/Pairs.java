@@ -81,6 +81,23 @@ final class Pairs {
         return new Event(isNew ? Action.CREATE : Action.SET, key(path, pair, left), before);
     }
 
+    /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
+    static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
+        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
+        if (after.isPresent()) {
+            return new Event(before.isPresent() ? Action.SET : Action.CREATE, withValue(path, after.get()), previous);
+        }
+        KeyValue gone = KeyValue.newBuilder()
+                .setModRevision(revision)
+                .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(0L))
+                .build();
+        return new Event(Action.DELETE, withoutValue(path, gone), previous);
+    }
+
+    private static KeyNode withValue(Key path, KeyValue pair) {
+        return key(path, pair, Optional.of(bytes(pair.getValue())), Optional.empty());
+    }
+
     /** A directory: it is there as long as there are keys below it. */
     static KeyNode directory(Key path, long revision) {
         return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);

@@ -205,6 +205,13 @@ final class V3Calls {
         return RangeRequest.newBuilder().setKey(first.key()).setKeysOnly(true).build();
     }
 
+    /** The current revision. The read also identifies the cluster, so a write that follows needs no other. */
+    long currentRevision() throws EtcdException, InterruptedException {
+        Reply<?> reply = ask(V3Method.RANGE, question());
+        options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));
+        return reply.etcdIndex().orElse(0);
+    }
+
     /** The parts of a range that the user may read. */
     List<ByteRange> readableOf(ByteRange range) throws EtcdException, InterruptedException {
         return readableKeys.readable(this).stream()

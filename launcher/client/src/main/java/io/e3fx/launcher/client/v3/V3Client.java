@@ -20,6 +20,7 @@ import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.SubtreeListing;
+import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
@@ -182,6 +183,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     @Override
     public Reply<Event> write(Write write) throws EtcdException, InterruptedException {
         return new Transactions(calls).write(write);
+    }
+
+    @Override
+    public Optional<Transactional> transactions() {
+        return Optional.of(new Transactions(calls));
     }
 
     /**

@@ -1,0 +1,104 @@
+package io.e3fx.launcher.client.v3;
+
+import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.messages.Compare;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes of directories. A directory is a prefix, so all there is to change is the key by which e3w marks one. Immutable. */
+final class DirectoryWrites {
+
+    private final V3Calls calls;
+
+    DirectoryWrites(V3Calls calls) {
+        this.calls = calls;
+    }
+
+    static RefusedException noTtl(V3Calls calls, Key directory) {
+        return GrpcErrors.inWords(
+                "only keys have a time in the v3 API, not the directory " + directory,
+                calls.rotation().endpoints().getFirst());
+    }
+
+    Reply<Event> write(Write write) throws EtcdException, InterruptedException {
+        Key directory = write.key();
+        if (write.ttl().time().isPresent()) {
+            throw noTtl(calls, directory);
+        }
+        boolean isDelete = write instanceof Write.DeleteDirectory;
+        Reply<RangeResponse> reply = calls.ask(V3Method.RANGE, isDelete ? firstKey(directory) : calls.question());
+        long revision = reply.etcdIndex().orElse(0);
+        if (isDelete) {
+            if (reply.value().getKvsCount() > 0) {
+                throw GrpcErrors.refused(
+                        ErrorCode.DIRECTORY_NOT_EMPTY, "Directory not empty", directory, revision, reply.endpoint());
+            }
+            unmark(List.of(directory));
+        }
+        Action action = isDelete ? Action.DELETE : Action.CREATE;
+        return reply.map(_ -> new Event(action, Pairs.directory(directory, revision), Optional.empty()));
+    }
+
+    /** Removes the marks of those directories that are empty, as far as that is possible. */
+    void removeMarks(List<Key> directories) throws InterruptedException {
+        try {
+            unmark(directories);
+        } catch (EtcdException _) {
+            // All keys are where they belong; at worst an empty directory stays visible.
+        }
+    }
+
+    private void unmark(List<Key> directories) throws EtcdException, InterruptedException {
+        List<RangeRequest> requests = new ArrayList<>();
+        for (Key directory : directories.stream().sorted(Comparator.reverseOrder()).toList()) {
+            for (ByteRange own : calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))) {
+                requests.add(RangeRequest.newBuilder().setKey(own.key()).build());
+            }
+        }
+        List<KeyValue> marks = RevisionReads.all(calls, requests).stream()
+                .flatMap(response -> response.getKvsList().stream())
+                .filter(Pairs::isDirectory)
+                .toList();
+        for (KeyValue mark : marks) {
+            if (calls.ask(V3Method.RANGE, firstKey(calls.path(mark.getKey())))
+                            .value()
+                            .getKvsCount()
+                    == 0) {
+                var _ = calls.ask(V3Method.TXN, delete(mark));
+            }
+        }
+    }
+
+    private static TxnRequest delete(KeyValue mark) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(mark.getKey())
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(mark.getModRevision()))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(mark.getKey())))
+                .build();
+    }
+
+    private static RangeRequest firstKey(Key directory) {
+        return RangeReader.request(ByteRange.below(Pairs.bytes(directory.prefix())))
+                .setLimit(1)
+                .setKeysOnly(true)
+                .build();
+    }
+}

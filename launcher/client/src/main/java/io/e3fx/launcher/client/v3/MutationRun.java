@@ -1,0 +1,317 @@
+package io.e3fx.launcher.client.v3;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.OutcomeUnknownException;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Transactional.Outcome;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.messages.KeyValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report its
+ * limits, so the first attempt is the whole mutation, the next is within etcd's defaults, and each further one is half as
+ * large. Used once, by one thread.
+ */
+final class MutationRun {
+
+    /** The default of {@code --max-txn-ops}. */
+    static final int DEFAULT_MAX_TXN_OPS = 128;
+
+    /** The default of {@code --max-request-bytes}. */
+    private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
+
+    /** A larger mutation is not worth trying as one transaction; etcd warns of a limit above 10 MiB. */
+    private static final int MAX_TRIED_OPS = 20_000;
+
+    private static final long MAX_TRIED_BYTES = 10 << 20;
+
+    /** More than the tags, lengths and numbers of a compare, a put and a range. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    private final V3Calls calls;
+    private final Mutation mutation;
+    private final Retries retries;
+    private final BooleanSupplier isStopped;
+    private final Consumer<List<Outcome>> sink;
+    private final MutationLeases leases;
+
+    /** The indexes of the groups that have no outcome yet, in order. */
+    private final Deque<Integer> pending = new ArrayDeque<>();
+
+    private long maxOps = MAX_TRIED_OPS;
+    private long maxBytes = MAX_TRIED_BYTES;
+
+    /** Lowered to find the group that is the cause of an error, and raised again after it. */
+    private long maxGroups = Integer.MAX_VALUE;
+
+    /** A revision from before the next transaction; 0 until one was read. */
+    private long seenRevision;
+
+    private boolean isAborted;
+
+    MutationRun(
+            V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Consumer<List<Outcome>> sink) {
+        this.calls = calls;
+        this.mutation = mutation;
+        this.retries = retries;
+        this.isStopped = isStopped;
+        this.sink = sink;
+        List<Write> writes = mutation.groups().stream()
+                .flatMap(group -> group.writes().stream())
+                .toList();
+        this.leases = new MutationLeases(calls, retries, writes);
+        if (ops(writes) > maxOps || bytes(writes) > maxBytes) {
+            useDefaultLimits();
+        }
+    }
+
+    /** Whether a request was rejected for {@code --max-txn-ops} or {@code --max-request-bytes}. */
+    static boolean exceedsLimits(RefusedException rejected) {
+        String message = rejected.error().message();
+        return hasTooManyOps(rejected) || message.contains("request is too large") || message.contains("larger than max");
+    }
+
+    void run() throws InterruptedException {
+        List<Key> emptied = new ArrayList<>();
+        for (int index = 0; index < mutation.groups().size(); index++) {
+            List<Write> writes = writes(index);
+            if (mutation.groups().get(index).isImpliedByKeys()) {
+                writes.stream()
+                        .filter(Write.DeleteDirectory.class::isInstance)
+                        .forEach(write -> emptied.add(write.key()));
+            } else if (writes.stream().allMatch(TxnPart::isPossible)) {
+                pending.add(index);
+            } else {
+                Write first = writes.getFirst();
+                sink.accept(List.of(new Outcome.Failed(index, first, DirectoryWrites.noTtl(calls, first.key()))));
+            }
+        }
+        while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
+            List<Integer> batch = nextBatch();
+            if (!batch.isEmpty()) {
+                apply(batch);
+            }
+        }
+        leases.revokeUnused();
+        if (pending.isEmpty() && !isAborted) {
+            new DirectoryWrites(calls).removeMarks(emptied);
+        }
+    }
+
+    /** Takes groups up to the limits. A transaction must not write a key twice. */
+    private List<Integer> nextBatch() {
+        List<Integer> batch = new ArrayList<>();
+        List<Outcome> failed = new ArrayList<>();
+        Set<Bytes> keys = new HashSet<>();
+        long ops = 0;
+        long bytes = 0;
+        long grants = 0;
+        while (!pending.isEmpty() && batch.size() < maxGroups) {
+            List<Write> writes = writes(pending.getFirst());
+            Optional<RefusedException> leaseGone = writes.stream()
+                    .flatMap(write -> leases.failure(write).stream())
+                    .findFirst();
+            if (leaseGone.isPresent()) {
+                failed.add(failed(pending.removeFirst(), leaseGone.get()));
+                continue;
+            }
+            ops += ops(writes);
+            bytes += bytes(writes);
+            // A lease begins to expire when it is granted, so not too many wait for one transaction.
+            grants += writes.stream().filter(leases::needsOwnGrant).count();
+            boolean fits = ops <= maxOps
+                    && bytes <= maxBytes
+                    && grants <= DEFAULT_MAX_TXN_OPS
+                    && writes.stream().allMatch(write -> keys.add(write.key().bytes()));
+            if (!fits && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(pending.removeFirst());
+        }
+        report(failed);
+        return batch;
+    }
+
+    private void apply(List<Integer> batch) throws InterruptedException {
+        List<Write> writes =
+                batch.stream().flatMap(index -> writes(index).stream()).toList();
+        try {
+            try {
+                List<TxnPart> parts = new ArrayList<>();
+                for (Write write : writes) {
+                    parts.add(TxnPart.of(write, leases.of(write), withOwnKey(write)));
+                }
+                evaluate(batch, parts, commit(parts));
+            } catch (RefusedException rejected) {
+                rejected(batch, writes, rejected);
+            }
+        } catch (OutcomeUnknownException unknown) {
+            report(batch.stream().map(index -> failed(index, unknown)).toList());
+        } catch (EtcdException unavailable) {
+            isAborted = true;
+            report(List.of(failed(batch.getFirst(), unavailable)));
+        }
+    }
+
+    private Transaction.Result commit(List<TxnPart> parts) throws EtcdException, InterruptedException {
+        Transaction transaction = new Transaction(calls, parts);
+        if (seenRevision == 0 && retries.resolves()) {
+            seenRevision = retries.read(calls::currentRevision);
+        }
+        Retries.Call<Transaction.Result> send = () -> {
+            try {
+                return transaction.send();
+            } catch (OutcomeUnknownException unknown) {
+                leases.keep(parts);
+                throw unknown;
+            } catch (RefusedException rejected) {
+                if (rejected.error().isNoSpace()) {
+                    leases.keep(parts);
+                }
+                throw rejected;
+            }
+        };
+        Transaction.Result result = retries.write(
+                send,
+                transaction::hasChanged,
+                () -> transaction.find(seenRevision),
+                parts.stream().allMatch(part -> part.write().isGuarded()));
+        seenRevision = result.revision().value();
+        return result;
+    }
+
+    /** Reports the outcomes of a transaction. Groups that failed only because of another one are pending again. */
+    private void evaluate(List<Integer> batch, List<TxnPart> parts, Transaction.Result result) {
+        List<Outcome> outcomes = new ArrayList<>();
+        List<Integer> again = new ArrayList<>();
+        int next = 0;
+        for (int index : batch) {
+            int reported = outcomes.size();
+            for (int i = 0; i < writes(index).size(); i++, next++) {
+                outcome(index, parts.get(next), result.found().get(next), result)
+                        .ifPresent(outcomes::add);
+            }
+            if (outcomes.size() == reported) {
+                again.add(index);
+            }
+        }
+        if (result.isApplied()) {
+            leases.keep(parts);
+            maxGroups = Math.min(2 * maxGroups, Integer.MAX_VALUE);
+        }
+        if (!outcomes.isEmpty()) {
+            putBack(again);
+            report(outcomes);
+        } else if (batch.size() > 1) {
+            // The guard of a directory has failed, and the response does not tell which.
+            split(batch);
+        } else {
+            Write write = parts.getFirst().write();
+            KeyNode directory = Pairs.directory(write.key(), 0);
+            report(List.of(new Outcome.Conflict(batch.getFirst(), write, Optional.of(directory))));
+        }
+    }
+
+    private static Optional<Outcome> outcome(
+            int index, TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
+        Write write = part.write();
+        if (!result.isApplied()) {
+            return part.comparesKey() && !part.holds(found)
+                    ? Optional.of(new Outcome.Conflict(
+                            index, write, found.map(pair -> Pairs.key(write.key(), pair, Optional.empty()))))
+                    : Optional.empty();
+        }
+        return Optional.of(
+                part.isTree() && found.isEmpty()
+                        ? new Outcome.Conflict(index, write, Optional.empty())
+                        : new Outcome.Applied(
+                                index, write, result.revision().map(revision -> part.event(found, revision))));
+    }
+
+    private void rejected(List<Integer> batch, List<Write> writes, RefusedException rejected)
+            throws EtcdException, InterruptedException {
+        if (rejected.error().isLeaseNotFound() && leases.findGone(writes, rejected)) {
+            putBack(batch);
+        } else if (batch.size() == 1 || rejected.error().isNoSpace()) {
+            report(batch.stream().map(index -> failed(index, rejected)).toList());
+        } else if (exceedsLimits(rejected)) {
+            if (ops(writes) > DEFAULT_MAX_TXN_OPS || bytes(writes) > DEFAULT_MAX_REQUEST_BYTES) {
+                useDefaultLimits();
+            } else if (hasTooManyOps(rejected)) {
+                maxOps = ops(writes) / 2;
+            } else {
+                maxBytes = bytes(writes) / 2;
+            }
+            putBack(batch);
+        } else {
+            split(batch);
+        }
+    }
+
+    private void useDefaultLimits() {
+        maxOps = Math.min(maxOps, DEFAULT_MAX_TXN_OPS);
+        maxBytes = Math.min(maxBytes, DEFAULT_MAX_REQUEST_BYTES);
+    }
+
+    private void split(List<Integer> batch) {
+        maxGroups = batch.size() / 2;
+        putBack(batch);
+    }
+
+    private void putBack(List<Integer> groups) {
+        groups.reversed().forEach(pending::addFirst);
+    }
+
+    private void report(List<Outcome> outcomes) {
+        if (!outcomes.isEmpty()) {
+            sink.accept(outcomes);
+        }
+    }
+
+    private Outcome failed(int index, EtcdException failure) {
+        return new Outcome.Failed(index, writes(index).getFirst(), failure);
+    }
+
+    private List<Write> writes(int index) {
+        return mutation.groups().get(index).writes();
+    }
+
+    /** A permission on the prefix "/a/" does not cover the key "/a". */
+    private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
+        return write instanceof Write.DeleteTree
+                && !retries.read(() -> calls.readableOf(
+                                ByteRange.only(Pairs.bytes(write.key().bytes()))))
+                        .isEmpty();
+    }
+
+    private static boolean hasTooManyOps(RefusedException rejected) {
+        return rejected.error().message().contains("too many operations");
+    }
+
+    private static long ops(List<Write> writes) {
+        return writes.size()
+                + writes.stream().filter(Write.DeleteTree.class::isInstance).count();
+    }
+
+    /** A key is in a compare, in the write and in the read of the failure branch. */
+    private static long bytes(List<Write> writes) {
+        return writes.stream()
+                .mapToLong(write ->
+                        3L * write.key().bytes().size() + write.value().size() + OVERHEAD_BYTES)
+                .sum();
+    }
+}

@@ -1,0 +1,201 @@
+package io.e3fx.launcher.client.v3;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Transactional.Changes;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.TxnRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Reads what one revision changed, by comparing ranges with the revision before. Unlike {@code prev_kv} on a range delete this
+ * can be bounded, and it leaves the request as it is. Immutable.
+ */
+final class RevisionReads {
+
+    private static final long FIRST_PAGE_KEYS = 16;
+    private static final long MAX_PAGE_KEYS = 5_000;
+    private static final long PAGE_BYTES = 1 << 20;
+
+    private final V3Calls calls;
+    private final long revision;
+    private final int maxKeys;
+    private final long maxValueBytes;
+    private final Retries retries;
+
+    RevisionReads(V3Calls calls, long revision, int maxKeys, long maxValueBytes, Retries retries) {
+        this.calls = calls;
+        this.revision = revision;
+        this.maxKeys = maxKeys;
+        this.maxValueBytes = maxValueBytes;
+        this.retries = retries;
+    }
+
+    /** Reads ranges, each at its own revision, in as few transactions as the cluster accepts. */
+    static List<RangeResponse> all(V3Calls calls, List<RangeRequest> requests)
+            throws EtcdException, InterruptedException {
+        List<RangeResponse> responses = new ArrayList<>();
+        int maxOps = MutationRun.DEFAULT_MAX_TXN_OPS;
+        while (responses.size() < requests.size()) {
+            List<RangeRequest> next =
+                    requests.subList(responses.size(), Math.min(requests.size(), responses.size() + maxOps));
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            next.forEach(request -> txn.addSuccess(RequestOp.newBuilder().setRequestRange(request)));
+            try {
+                calls.ask(V3Method.READING_TXN, txn.build()).value().getResponsesList().stream()
+                        .map(ResponseOp::getResponseRange)
+                        .forEach(responses::add);
+            } catch (RefusedException rejected) {
+                if (next.size() == 1 || !MutationRun.exceedsLimits(rejected)) {
+                    throw rejected;
+                }
+                maxOps = next.size() / 2;
+            }
+        }
+        return responses;
+    }
+
+    Changes deletedBy(Key directory) throws InterruptedException {
+        try {
+            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(directory.prefix()))));
+            if (!directory.isRoot()) {
+                ranges.addAll(retries.repeat(() -> calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))));
+            }
+            return changes(ranges, Action.DELETE, directory);
+        } catch (EtcdException _) {
+            return new Changes.Incomplete(Action.DELETE, directory, false);
+        }
+    }
+
+    /** The revision belongs to the request alone, so it does not matter which branches of a transaction were taken. */
+    Changes changedBy(RawRequest request) throws InterruptedException {
+        List<RequestOp> writes =
+                operation(request).stream().flatMap(RevisionReads::writes).toList();
+        if (writes.isEmpty()) {
+            return new Changes.Complete(List.of());
+        }
+        List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
+        Action action = writes.getFirst().hasRequestPut() ? Action.SET : Action.DELETE;
+        Key first = calls.path(ranges.getFirst().from());
+        try {
+            return changes(ranges, action, first);
+        } catch (EtcdException _) {
+            return new Changes.Incomplete(action, first, false);
+        }
+    }
+
+    private Changes changes(List<ByteRange> ranges, Action action, Key first)
+            throws EtcdException, InterruptedException {
+        Map<ByteString, KeyValue> before = new TreeMap<>(ByteRange.ORDER);
+        Map<ByteString, KeyValue> after = new TreeMap<>(ByteRange.ORDER);
+        if (!read(ranges, revision - 1, before) || !read(ranges, revision, after)) {
+            return new Changes.Incomplete(action, first, true);
+        }
+        TreeSet<ByteString> keys = new TreeSet<>(ByteRange.ORDER);
+        keys.addAll(before.keySet());
+        keys.addAll(after.keySet());
+        List<Event> events = new ArrayList<>();
+        for (ByteString key : keys) {
+            Optional<KeyValue> was = Optional.ofNullable(before.get(key));
+            Optional<KeyValue> is = Optional.ofNullable(after.get(key));
+            if (!was.equals(is)) {
+                events.add(Pairs.event(calls.path(key), was, is, revision));
+            }
+        }
+        return new Changes.Complete(events);
+    }
+
+    /** Reads ranges page by page, and returns false as soon as they exceed the bounds. */
+    private boolean read(List<ByteRange> ranges, long at, Map<ByteString, KeyValue> found)
+            throws EtcdException, InterruptedException {
+        long valueBytes = 0;
+        for (ByteRange range : ranges) {
+            ByteString next = range.from();
+            long limit = FIRST_PAGE_KEYS;
+            boolean hasMore = true;
+            while (hasMore) {
+                RangeRequest request = RangeReader.request(range.startingAt(next))
+                        .setRevision(at)
+                        .setLimit(limit)
+                        .build();
+                RangeResponse page =
+                        retries.repeat(() -> calls.ask(V3Method.RANGE, request)).value();
+                for (KeyValue pair : page.getKvsList()) {
+                    found.put(pair.getKey(), pair);
+                    valueBytes += pair.getValue().size();
+                    next = ByteRange.after(pair.getKey());
+                }
+                if (page.getCount() > maxKeys || found.size() > maxKeys || valueBytes > maxValueBytes) {
+                    return false;
+                }
+                hasMore = page.getMore();
+                limit = Math.clamp(limit * PAGE_BYTES / Math.max(1, page.getSerializedSize()), 1, MAX_PAGE_KEYS);
+            }
+        }
+        return true;
+    }
+
+    private static Optional<RequestOp> operation(RawRequest request) {
+        Optional<ByteString> message =
+                GatewayCall.of(request).map(call -> call.question().toByteString());
+        if (message.isEmpty()) {
+            return Optional.empty();
+        }
+        RequestOp.Builder operation = RequestOp.newBuilder();
+        try {
+            return Optional.of(
+                    switch (request.path()) {
+                        case "/v3/kv/put" ->
+                            operation
+                                    .setRequestPut(PutRequest.parseFrom(message.get()))
+                                    .build();
+                        case "/v3/kv/deleterange" ->
+                            operation
+                                    .setRequestDeleteRange(DeleteRangeRequest.parseFrom(message.get()))
+                                    .build();
+                        case "/v3/kv/txn" ->
+                            operation
+                                    .setRequestTxn(TxnRequest.parseFrom(message.get()))
+                                    .build();
+                        default -> operation.build();
+                    });
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the message was built from the same type", e);
+        }
+    }
+
+    private static Stream<RequestOp> writes(RequestOp operation) {
+        if (operation.hasRequestTxn()) {
+            TxnRequest txn = operation.getRequestTxn();
+            return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                    .flatMap(RevisionReads::writes);
+        }
+        return operation.hasRequestPut() || operation.hasRequestDeleteRange() ? Stream.of(operation) : Stream.empty();
+    }
+
+    private static ByteRange range(RequestOp write) {
+        DeleteRangeRequest delete = write.getRequestDeleteRange();
+        return write.hasRequestPut()
+                ? ByteRange.only(write.getRequestPut().getKey())
+                : ByteRange.of(delete.getKey(), delete.getRangeEnd());
+    }
+}

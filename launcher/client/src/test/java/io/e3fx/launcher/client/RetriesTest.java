@@ -1,0 +1,97 @@
+package io.e3fx.launcher.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A write is applied at most once, and is never reported as failed while it may have been applied. */
+@Timeout(30)
+class RetriesTest {
+
+    private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:1");
+    private static final Retries TASK = Retries.forTask(() -> false);
+    private static final EtcdException LOST = new OutcomeUnknownException(MEMBER, error("request timed out"));
+    private static final EtcdException UNSENT = new UnavailableException(
+            List.of(new Attempt(MEMBER, Attempt.Kind.NO_QUORUM, "election", OptionalInt.empty())), new IOException());
+    private static final EtcdException REJECTED = new RefusedException(error("key exists"), MEMBER);
+    private static final String APPLIED = "applied";
+    private static final String FOUND = "found";
+    private static final String NOT_FOUND = "not found";
+    private static final String CONFLICT = "conflict";
+
+    @Test
+    void anAppliedWriteIsNotRepeated() throws Exception {
+        assertThat(write(TASK, true, LOST, UNSENT, FOUND)).isEqualTo(FOUND);
+    }
+
+    @Test
+    void aWriteThatWasNotAppliedIsSentAgain() throws Exception {
+        assertThat(write(Retries.BRIEF, true, LOST, NOT_FOUND, UNSENT, APPLIED)).isEqualTo(APPLIED);
+    }
+
+    @Test
+    void aDelayedWriteThatDefeatsItsRepetitionIsApplied() throws Exception {
+        assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, FOUND)).isEqualTo(FOUND);
+        assertThat(write(TASK, true, LOST, NOT_FOUND, REJECTED, FOUND)).isEqualTo(FOUND);
+    }
+
+    @Test
+    void aConflictWithAnotherClientStays() throws Exception {
+        assertThat(write(TASK, true, CONFLICT)).isEqualTo(CONFLICT);
+        assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, NOT_FOUND)).isEqualTo(CONFLICT);
+        assertThatThrownBy(() -> write(TASK, true, REJECTED)).isSameAs(REJECTED);
+    }
+
+    @Test
+    void onlyATaskThatIsNotCancelledWaitsForAQuorum() throws Exception {
+        assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
+        assertThatThrownBy(() -> write(Retries.BRIEF, true, UNSENT)).isSameAs(UNSENT);
+        assertThatThrownBy(() -> write(Retries.forTask(() -> true), true, UNSENT))
+                .isSameAs(UNSENT);
+    }
+
+    @Test
+    void anUnguardedWriteIsNotRepeated() {
+        assertThatThrownBy(() -> write(TASK, false, LOST, NOT_FOUND)).isSameAs(LOST);
+    }
+
+    @Test
+    void theOutcomeStaysUnknownIfItCannotBeRead() {
+        assertThatThrownBy(() -> write(TASK, true, LOST, NOT_FOUND, CONFLICT, REJECTED))
+                .isSameAs(LOST);
+    }
+
+    @Test
+    void aWriteThatExceedsTheQuotaMayHaveBeenApplied() throws Exception {
+        EtcdException noSpace = new RefusedException(error("etcdserver: mvcc: database space exceeded"), MEMBER);
+
+        assertThat(write(TASK, true, noSpace, FOUND)).isEqualTo(FOUND);
+        assertThatThrownBy(() -> write(TASK, true, noSpace, NOT_FOUND)).isSameAs(noSpace);
+    }
+
+    /** Attempts and lookups take their results from the script, and there must be no further one. */
+    private static String write(Retries retries, boolean isGuarded, Object... script) throws Exception {
+        Deque<Object> results = new ArrayDeque<>(List.of(script));
+        Retries.Call<String> next = () -> {
+            Object result = results.removeFirst();
+            if (result instanceof EtcdException failure) {
+                throw failure;
+            }
+            return (String) result;
+        };
+        return retries.write(next, APPLIED::equals, () -> Optional.of(next.call()).filter(FOUND::equals), isGuarded);
+    }
+
+    private static EtcdError error(String message) {
+        return new EtcdError(500, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty());
+    }
+}

@@ -31,6 +31,7 @@ final class KeyspaceSwitch extends HBox {
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
             ToggleButton button = new ToggleButton();
             button.getStyleClass().addAll(api == ApiVersion.V3 ? Styles.LEFT_PILL : Styles.RIGHT_PILL, Styles.SMALL);
+            button.setMinWidth(USE_PREF_SIZE);
             button.setId("api-" + api);
             button.setTooltip(new Tooltip());
             button.getTooltip().textProperty().bind(button.accessibleTextProperty());

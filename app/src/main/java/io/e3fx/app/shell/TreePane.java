@@ -41,8 +41,8 @@ import javafx.scene.layout.VBox;
 /** The key tree with its filter, its buttons and its menu, and what is said while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
-    /** In a narrower pane the keyspace switch takes the place of the title. */
-    private static final double MIN_WIDTH_FOR_TITLE = 300;
+    /** In a narrower pane the keyspace switch has a row of its own. */
+    private static final double MIN_WIDTH_FOR_ONE_ROW = 300;
 
     private final KeyTreeViewModel model;
     private final ApiVersion api;
@@ -77,14 +77,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         buildFilter(find);
         Runnable switchKeyspace = () -> commands.accept(AppCommand.OTHER_API);
         KeyspaceSwitch keyspaces = new KeyspaceSwitch(api, switchKeyspace, texts);
-        Label name = Nodes.label(texts.get("tree.title"), "section-title");
-        Nodes.shownWhen(
-                name, keyspaces.visibleProperty().not().or(widthProperty().greaterThanOrEqualTo(MIN_WIDTH_FOR_TITLE)));
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
         HBox title = new HBox(
-                name,
-                keyspaces,
+                Nodes.label(texts.get("tree.title"), "section-title"),
                 Nodes.spacer(),
                 button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY),
                 newDirectory,
@@ -94,6 +90,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
         VBox head = new VBox(title, filter);
         head.getStyleClass().add("tree-head");
         setTop(head);
+        subscriptions.add(widthProperty()
+                .map(width -> width.doubleValue() < MIN_WIDTH_FOR_ONE_ROW ? head : title)
+                .subscribe(row -> row.getChildren().add(1, keyspaces)));
         Nodes.show(empty, false);
         StackPane keys = new StackPane();
         Nodes.fill(keys, tree, empty);

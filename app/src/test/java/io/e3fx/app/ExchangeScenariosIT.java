@@ -104,7 +104,7 @@ class ExchangeScenariosIT {
         driver.reveal("/app");
         driver.await("it is chosen", () -> driver.isInTree("/app/in"));
         run(ExchangeTool.EXPORT);
-        driver.await("the keys", () -> driver.shows("2 keys."));
+        driver.await("the keys", () -> driver.shows("2 keys. Read at revision 3."));
         choose("#export-format", FileFormat.CSV);
         Path file = folder.resolve("app.csv");
         driver.await("the table", () -> driver.isUsable("#dialog-action"));

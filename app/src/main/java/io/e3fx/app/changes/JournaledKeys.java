@@ -5,6 +5,7 @@ import io.e3fx.app.session.GroupWrite;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Revisions;
 import io.e3fx.app.session.RunResult;
 import io.e3fx.app.session.SingleWrites;
@@ -83,6 +84,16 @@ public final class JournaledKeys implements KeyAccess {
     @Override
     public Optional<Revisions> revisions() {
         return keys.revisions();
+    }
+
+    @Override
+    public Result<List<KeyNode>> readAll(List<Key> wanted) throws InterruptedException {
+        return keys.readAll(wanted);
+    }
+
+    @Override
+    public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+        return keys.leaseExpiration(lease);
     }
 
     @Override

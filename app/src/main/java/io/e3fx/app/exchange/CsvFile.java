@@ -2,6 +2,8 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
+import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +36,8 @@ final class CsvFile {
     private CsvFile() {}
 
     /** With a byte-order mark, without which spreadsheets take it for another code page. */
-    static String write(List<FileEntry> entries) {
-        StringBuilder out = new StringBuilder(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
+    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
+        out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {
             boolean isPacked = !entry.value().isText()
                     || NO_CELL.matcher(entry.value().text()).find();
@@ -51,7 +53,6 @@ final class CsvFile {
                     .append(isPacked ? BASE64 : "")
                     .append('\n');
         }
-        return out.toString();
     }
 
     private static String cell(String text) {

@@ -1,10 +1,10 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
-import java.util.List;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Keys as variables of a {@code .env} file, which a shell can read, too. What a shell would act on is in single quotes, and
@@ -25,10 +25,10 @@ final class EnvFile {
         return NOT_VARIABLE.matcher(name).replaceAll("_");
     }
 
-    static String write(List<FileEntry> entries) {
-        return entries.stream()
-                .map(entry -> entry.name().text() + "=" + quoted(entry.value().text()) + "\n")
-                .collect(Collectors.joining());
+    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
+        for (FileEntry entry : entries) {
+            out.write(entry.name().text() + "=" + quoted(entry.value().text()) + "\n");
+        }
     }
 
     private static String quoted(String value) {

@@ -56,8 +56,8 @@ public final class ExchangeTool implements Tool {
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(
-                                page.cluster().access(),
-                                page.cluster().session().access(),
+                                page.cluster().session().scan().selections(),
+                                page.cluster().session().access().separator(),
                                 page.context().background()),
                         chosen.isEmpty() ? List.of(page.cluster().keys().top()) : chosen,
                         page.context())

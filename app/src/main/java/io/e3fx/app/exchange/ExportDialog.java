@@ -10,8 +10,9 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OutgoingFiles;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
-import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,6 @@ final class ExportDialog extends RequestDialog {
             ask("export.replace");
             replaced = path;
         } else {
-            action().setDisable(true);
             model.write(path.get(), this::written);
         }
     }
@@ -151,38 +151,45 @@ final class ExportDialog extends RequestDialog {
     }
 
     private void show(State state) {
-        boolean isReady = state instanceof State.Ready ready && ready.keyCount() > 0;
-        action().setDisable(!isReady);
-        refuseNothing(isReady);
+        action().setDisable(true);
+        format.setDisable(state instanceof State.Writing);
         switch (state) {
-            case State.Working _ -> summary.setText(texts.get("transfer.reading"));
+            case State.Reading(int count) -> summary.setText(texts.get("export.reading", count));
+            case State.Preparing _ -> summary.setText(texts.get("export.preparing"));
+            case State.Writing(int written, int count) -> summary.setText(texts.get("export.writing", written, count));
             case State.Ready ready -> {
-                summary.setText(texts.get("export.summary", ready.keyCount()));
+                summary.setText(summary(ready));
                 losses.show(ready.losses());
                 beginning.setText(ready.beginning());
+                if (ready.keyCount() > 0) {
+                    refuse("");
+                }
+                fit();
             }
-            case State.Unread(Key key, var why) -> {
-                summary.setText("");
-                refuse(sentence(key, why));
-                action().setDisable(true);
-            }
-        }
-        fit();
-    }
-
-    private void refuseNothing(boolean isReady) {
-        if (isReady) {
-            refuse("");
+            case State.Unread(Problem problem) -> fail(sentence(problem));
+            case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));
         }
     }
 
-    private String sentence(Key key, SubtreeReader.Result why) {
-        return switch (why) {
-            case SubtreeReader.Result.TooLarge _ -> texts.get("export.tooLarge");
-            case SubtreeReader.Result.Missing _ -> texts.get("problem.100", key.toString());
-            case SubtreeReader.Result.Failed(var problem) -> context.sentences().apply(problem);
-            case SubtreeReader.Result.Cancelled _, SubtreeReader.Result.Read _ -> "";
-        };
+    private String summary(State.Ready ready) {
+        return texts.join(
+                texts.get("export.summary", ready.keyCount()),
+                ready.revision().isPresent()
+                        ? texts.get("export.revision", String.valueOf(ready.revision().getAsLong()))
+                        : "",
+                ready.keyCount() > FileLimits.MOST_KEYS ? texts.get("export.notImportable", FileLimits.MOST_KEYS) : "");
+    }
+
+    private void fail(String sentence) {
+        summary.setText("");
+        refuse(sentence);
+        action().setDisable(true);
+    }
+
+    private String sentence(Problem problem) {
+        return problem instanceof Problem.Refused(var error) && error.is(ErrorCode.EVENT_INDEX_CLEARED)
+                ? texts.get("export.compacted")
+                : context.sentences().apply(problem);
     }
 
     private StringConverter<FileFormat> names() {

@@ -1,207 +1,231 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.FileContents.Naming;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Subtree;
-import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.SelectionReader;
 import io.e3fx.launcher.client.Key;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 
-/** Keys that are read, and how they look in a format, before they are written. Confined to the FX thread. */
+/** Reads keys once, previews them in a format, and writes them. Closing cancels. Confined to the FX thread. */
 public final class ExportViewModel implements AutoCloseable {
 
-    /** How far it is. */
+    /** How far the export is. */
     public sealed interface State {
-        /** Keys are read, or put into the format. */
-        record Working() implements State {}
+        /** So many keys were read so far. */
+        record Reading(int keyCount) implements State {}
 
-        /** They could not be read. */
-        record Unread(Key key, SubtreeReader.Result why) implements State {}
+        /** The keys are being checked against the format. */
+        record Preparing() implements State {}
+
+        /** The keys could not be read, or their revision was compacted meanwhile. */
+        record Unread(Problem problem) implements State {}
+
+        /** The temporary file could not be used. */
+        record DiskFailed(String details) implements State {}
 
         /**
-         * They can be written.
+         * The keys can be written.
          *
-         * @param keyCount how many
-         * @param losses what does not go along
+         * @param revision at which they were read; absent for the v2 API
          * @param beginning of the file
          */
-        record Ready(int keyCount, Losses losses, String beginning) implements State {}
+        record Ready(int keyCount, OptionalLong revision, Losses losses, String beginning) implements State {}
+
+        /** So many of the keys were written so far. */
+        record Writing(int writtenCount, int keyCount) implements State {}
     }
 
-    /** More of it is not shown beforehand. */
-    private static final int BEGINNING = 2_000;
+    /** The result of a write. */
+    public sealed interface Written {
+        /** The file or folder is complete. */
+        record Done(Path place) implements Written {}
 
-    private final KeyAccess keys;
-    private final KeyNaming naming;
+        /** Something of that name exists and was left unchanged. */
+        record Exists(String place) implements Written {}
+
+        /** An I/O error; the target is unchanged. */
+        record Failed(String details) implements Written {}
+    }
+
+    private static final int KEYS_PER_PROGRESS_UPDATE = 500;
+
+    private final SelectionReader keys;
+    private final char separator;
     private final Latest work;
     private final Background background;
     private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
-    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
-    private Optional<Source> source = Optional.empty();
-    private Optional<FileContents> fitted = Optional.empty();
-
-    /**
-     * What was read.
-     *
-     * @param directory in which the names are
-     */
-    private record Source(List<Subtree> subtrees, Key directory) {}
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0));
+    private Optional<ExportSource> source = Optional.empty();
+    private Optional<Export> export = Optional.empty();
+    private OptionalLong revision = OptionalLong.empty();
+    private boolean isRead;
 
     /** Reads nothing yet. */
-    public ExportViewModel(KeyAccess keys, ClusterAccess access, Background background) {
+    public ExportViewModel(SelectionReader keys, char separator, Background background) {
         this.keys = keys;
-        this.naming = KeyNaming.of(access);
+        this.separator = separator;
         this.background = background;
         this.work = new Latest(background);
-        format.subscribe(_ -> fit());
+        format.subscribe(this::fit);
     }
 
-    /** What they are written as. */
+    /** The format to write. */
     public ObjectProperty<FileFormat> formatProperty() {
         return format;
     }
 
-    /** How far it is. */
+    /** How far the export is. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** Reads these keys, and directories with all that is listed below them; none lies in another. */
-    public void read(List<Key> paths) {
-        work.run(() -> readAll(paths), read -> {
-            if (read instanceof Read.All(Source all)) {
-                source = Optional.of(all);
-                fit();
-            } else if (read instanceof Read.None(State.Unread unread)) {
-                state.set(unread);
-            }
+    /** Reads these keys, and directories with all keys below them; none is in another. */
+    public void read(List<Key> selection) {
+        close();
+        state.set(new State.Reading(0));
+        List<Key> sorted = selection.stream().sorted().toList();
+        ExportSource into = new ExportSource(sorted, separator, keys.hasRevisions(), progress(State.Reading::new));
+        source = Optional.of(into);
+        run(() -> {
+            Result<OptionalLong> result = keys.read(sorted, into);
+            return () -> read(result);
         });
     }
 
-    private sealed interface Read {
-        record All(Source source) implements Read {}
-
-        record None(State.Unread why) implements Read {}
-    }
-
-    private Read readAll(List<Key> paths) {
-        List<Subtree> subtrees = new ArrayList<>();
-        int nodes = 0;
-        long bytes = 0;
-        for (Key path : paths) {
-            SubtreeReader.Bounds left = new SubtreeReader.Bounds(
-                    Math.max(1, FileLimits.EXPORTED.maxNodes() - nodes),
-                    Math.max(1, FileLimits.EXPORTED.maxValueBytes() - bytes));
-            SubtreeReader.Result result =
-                    new SubtreeReader(keys, left).read(path, Thread.currentThread()::isInterrupted, _ -> {});
-            if (!(result instanceof SubtreeReader.Result.Read(Subtree subtree))) {
-                return new Read.None(new State.Unread(path, result));
+    private void read(Result<OptionalLong> result) {
+        switch (result) {
+            case Result.Done<OptionalLong>(OptionalLong at) -> {
+                revision = at;
+                isRead = true;
+                fit();
             }
-            subtrees.add(subtree);
-            nodes += subtree.nodes().size();
-            bytes += subtree.valueBytes();
+            case Result.Failed<OptionalLong>(Problem problem) -> fail(new State.Unread(problem));
         }
-        boolean isOneDirectory =
-                subtrees.size() == 1 && subtrees.getFirst().nodes().getFirst().isDirectory();
-        return new Read.All(new Source(subtrees, isOneDirectory ? paths.getFirst() : common(paths)));
-    }
-
-    /** The directory that all are in. */
-    private static Key common(List<Key> paths) {
-        Key directory = paths.getFirst().parent();
-        for (Key path : paths) {
-            while (!path.isAtOrBelow(directory)) {
-                directory = directory.parent();
-            }
-        }
-        return directory;
     }
 
     private void fit() {
-        fitted = Optional.empty();
-        state.set(new State.Working());
-        source.ifPresent(all -> {
-            FileFormat wanted = format.get();
-            work.run(() -> fit(all, wanted), result -> {
-                fitted = Optional.of(result.contents());
-                state.set(new State.Ready(
-                        result.contents().entries().size(), result.contents().losses(), result.beginning()));
-            });
+        if (!isRead) {
+            return;
+        }
+        ExportSource all = source.orElseThrow();
+        FileFormat wanted = format.get();
+        dropExport();
+        state.set(new State.Preparing());
+        run(() -> {
+            Export fitted = FormatFitting.fit(all, wanted, separator);
+            String beginning = fitted.preview();
+            return () -> {
+                export = Optional.of(fitted);
+                state.set(new State.Ready(fitted.keyCount(), revision, fitted.losses(), beginning));
+            };
         });
     }
 
-    private record Fitted(FileContents contents, String beginning) {}
-
-    private Fitted fit(Source all, FileFormat wanted) {
-        Naming names = wanted == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
-        FileContents contents =
-                FormatFitting.fit(naming.contents(all.subtrees(), all.directory(), names), wanted, naming.separator());
-        String text = wanted == FileFormat.FOLDER
-                ? String.join(
-                        "\n",
-                        contents.entries().stream()
-                                .limit(BEGINNING / 20)
-                                .map(entry -> entry.name().text())
-                                .toList())
-                : wanted.text(contents.entries(), naming.separator());
-        return new Fitted(contents, beginning(text));
+    /** Background work that returns its continuation on the FX thread. */
+    private interface Step {
+        Runnable run() throws IOException, InterruptedException;
     }
 
-    /** Without the byte-order mark, which nobody sees. */
-    private static String beginning(String text) {
-        String seen = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        return seen.length() > BEGINNING ? seen.substring(0, BEGINNING) + "\u2026" : seen;
+    private void run(Step step) {
+        work.run(
+                () -> {
+                    try {
+                        return step.run();
+                    } catch (IOException | UncheckedIOException e) {
+                        return (Runnable) () -> fail(new State.DiskFailed(details(e)));
+                    }
+                },
+                Runnable::run);
+    }
+
+    private void fail(State failure) {
+        close();
+        state.set(failure);
     }
 
     /**
-     * Writes them, if they are ready.
+     * Writes the keys, if they are ready.
      *
-     * @param place the file, or the folder in which a new one is made
-     * @param done told where they are, or what the system says
+     * @param place the file, or the folder to create
      */
     public void write(Path place, Consumer<? super Written> done) {
-        FileFormat wanted = format.get();
-        fitted.ifPresent(contents -> background.run(() -> written(contents, wanted, place), done));
+        if (state.get() instanceof State.Ready ready) {
+            Export fitted = export.orElseThrow();
+            state.set(new State.Writing(0, ready.keyCount()));
+            IntConsumer progress = progress(count -> new State.Writing(count, ready.keyCount()));
+            work.run(() -> write(fitted, place, progress), result -> {
+                state.set(ready);
+                done.accept(result);
+            });
+        }
     }
 
-    /** What became of it. */
-    public sealed interface Written {
-        /** They are there. */
-        record Done(Path place) implements Written {}
-
-        /** Something of that name is there, and stays as it is. */
-        record Exists(String place) implements Written {}
-
-        /** The disk did not take them. */
-        record Failed(String details) implements Written {}
-    }
-
-    private Written written(FileContents contents, FileFormat wanted, Path place) {
+    private static Written write(Export fitted, Path place, IntConsumer progress) {
         try {
-            KeyFiles.write(contents, wanted, naming.separator(), place);
+            fitted.write(place, progress);
             return new Written.Done(place);
         } catch (FileAlreadyExistsException e) {
             return new Written.Exists(e.getFile());
-        } catch (IOException e) {
-            return new Written.Failed(String.valueOf(e.getMessage()));
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return new Written.Failed(details(e));
         }
+    }
+
+    private static String details(Exception failure) {
+        return String.valueOf((failure instanceof UncheckedIOException io ? io.getCause() : failure).getMessage());
+    }
+
+    /** Updates the state for as long as it is of the same kind. */
+    private IntConsumer progress(IntFunction<State> at) {
+        return count -> {
+            if (count % KEYS_PER_PROGRESS_UPDATE == 0) {
+                State next = at.apply(count);
+                background.mailbox().post(() -> {
+                    if (next.getClass().isInstance(state.get())) {
+                        state.set(next);
+                    }
+                });
+            }
+        };
+    }
+
+    private void dropExport() {
+        work.cancel();
+        export.ifPresent(fitted -> release(fitted::close));
+        export = Optional.empty();
+    }
+
+    /** Freeing a large temporary file takes a while. */
+    private void release(Runnable close) {
+        background.run(
+                () -> {
+                    close.run();
+                    return true;
+                },
+                _ -> {});
     }
 
     @Override
     public void close() {
-        work.cancel();
+        dropExport();
+        source.ifPresent(all -> release(all::close));
+        source = Optional.empty();
+        isRead = false;
     }
 }

@@ -1,7 +1,5 @@
 package io.e3fx.app.exchange;
 
-import java.util.List;
-
 /** What keys can be written as. */
 public enum FileFormat {
     /** Directories as objects within each other. */
@@ -41,19 +39,5 @@ public enum FileFormat {
     /** Whether a key can not be a directory, too. */
     boolean isTree() {
         return this == NESTED_JSON || this == YAML || this == FOLDER;
-    }
-
-    /** These keys as a text; a folder has none. */
-    String text(List<FileEntry> entries, char separator) {
-        return switch (this) {
-            case NESTED_JSON -> JsonFile.nested(entries, separator);
-            case FLAT_JSON -> JsonFile.flat(entries);
-            case YAML -> YamlFile.write(entries, separator);
-            case ENV -> EnvFile.write(entries);
-            case PROPERTIES -> PropertiesFile.write(entries);
-            case CSV -> CsvFile.write(entries);
-            case ETCDCTL -> JsonFile.etcdctl(entries);
-            case FOLDER -> throw new IllegalArgumentException("a folder is no text");
-        };
     }
 }

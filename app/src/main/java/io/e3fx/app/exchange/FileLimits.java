@@ -2,9 +2,8 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.operations.OperationLimits;
-import io.e3fx.app.session.SubtreeReader;
 
-/** How much goes into a file, or comes from one. */
+/** How much is imported from a file. */
 final class FileLimits {
 
     /** What is read of a file that is a text: so many characters are checked. */
@@ -15,9 +14,6 @@ final class FileLimits {
 
     /** So many keys are one plan, too. */
     static final int MOST_KEYS = OperationLimits.defaults().planned().maxNodes();
-
-    /** What is exported in these bounds can be imported again. */
-    static final SubtreeReader.Bounds EXPORTED = new SubtreeReader.Bounds(MOST_KEYS, 4L << 20);
 
     /** Folders deeper than this are not meant for keys. */
     static final int DEEPEST_FOLDER = 16;

@@ -1,110 +1,147 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.exchange.FileContents.Naming;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.operations.OutgoingFiles;
 import io.e3fx.launcher.client.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds what a format can not have, and gives keys names that it can have. To be used once. */
+/**
+ * Finds what a format cannot represent, gives keys names that it can, and sorts them for it. Streams the keys twice. To be
+ * used once.
+ */
 final class FormatFitting {
 
     private final FileFormat format;
     private final char separator;
-    private final Losses.Collector losses = new Losses.Collector();
-    private final Set<String> taken = new HashSet<>();
-    private final Set<String> directories = new HashSet<>();
+    private final Pattern separated;
+    private final Losses.Collector losses;
 
-    private FormatFitting(FileFormat format, char separator) {
+    /** The directories of the last entry in a nested file, each with the position of its first entry. */
+    private final List<Level> levels = new ArrayList<>();
+
+    /** The keys with a leading separator share the name "" and are the only directory that other keys interrupt. */
+    private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
+
+    private int count;
+
+    private record Level(String name, int position) {}
+
+    private FormatFitting(FileFormat format, char separator, Losses losses) {
         this.format = format;
         this.separator = separator;
+        this.separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
+        this.losses = new Losses.Collector(losses);
     }
 
-    /** The keys as the format can have them, in their order. Losses are told by the names that the keys had. */
-    static FileContents fit(FileContents contents, FileFormat format, char separator) {
-        return new FormatFitting(format, separator).fit(contents);
+    /** The keys as the format can have them. Losses are reported by the original names. The caller closes the result. */
+    static Export fit(ExportSource source, FileFormat format, char separator) {
+        Spool entries = new Spool();
+        try {
+            FormatFitting fitting = new FormatFitting(format, separator, source.losses());
+            fitting.fit(source, entries);
+            return new Export(format, separator, entries, fitting.count, fitting.losses.losses());
+        } catch (RuntimeException e) {
+            entries.close();
+            throw e;
+        }
     }
 
-    private FileContents fit(FileContents contents) {
-        List<FileEntry> kept =
-                contents.entries().stream().filter(this::isPossible).toList();
-        if (format.isTree()) {
-            kept.forEach(entry -> addDirectories(name(entry)));
+    private void fit(ExportSource source, Spool entries) {
+        Naming naming = format == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
+        try (UniqueNames names = new UniqueNames(format, separator)) {
+            source.forEach(naming, entry -> claim(entry, names), key -> losses.add(Loss.OWN_VALUE, key.toString()));
+            names.resolve();
+            source.forEach(naming, entry -> add(entry, names, entries), _ -> {});
         }
-        // Names that fit as they are come first: no other key may take them.
-        Map<FileEntry, String> names = new HashMap<>();
-        for (boolean isFitting : new boolean[] {true, false}) {
-            for (FileEntry entry : kept) {
-                String name = name(entry);
-                boolean fits = name.equals(entry.name().text()) && !directories.contains(compared(name));
-                if (fits == isFitting && entry.name().isText()) {
-                    names.put(entry, free(name));
-                }
-            }
+    }
+
+    private void claim(FileEntry entry, UniqueNames names) {
+        if (!isPossible(entry)) {
+            losses.add(Loss.BYTES, entry.name().toString());
+        } else if (entry.name().isText()) {
+            String name = name(entry);
+            names.claim(name, name.equals(entry.name().text()));
         }
-        List<FileEntry> entries = new ArrayList<>();
-        for (FileEntry entry : kept) {
-            Bytes name = entry.name().isText() ? Bytes.of(names.getOrDefault(entry, "")) : entry.name();
-            if (!name.equals(entry.name())) {
-                losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
-            }
-            if (entry.ttl().isPresent() && !format.hasTimes()) {
-                losses.add(Loss.TIME, entry.name().toString());
-            }
-            entries.add(entry.called(name));
+    }
+
+    private void add(FileEntry entry, UniqueNames names, Spool entries) {
+        if (!isPossible(entry)) {
+            return;
         }
-        return new FileContents(entries, contents.naming(), contents.losses().and(losses.losses()));
+        Bytes name = entry.name();
+        if (name.isText()) {
+            int underscores = names.nextSuffixLength();
+            if (underscores > UniqueNames.MAX_SUFFIX_LENGTH) {
+                losses.add(Loss.NAME_TAKEN, name.toString());
+                return;
+            }
+            name = Bytes.of(name(entry) + "_".repeat(underscores));
+        }
+        if (!name.equals(entry.name())) {
+            losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
+        }
+        if (entry.ttl().isPresent() && !format.hasTimes()) {
+            losses.add(Loss.TIME, entry.name().toString());
+        }
+        entries.add(order(name.text()), count++, entry.called(name));
     }
 
     private boolean isPossible(FileEntry entry) {
-        boolean isText = entry.value().isText()
-                && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0);
+        boolean isValuePossible = format.hasBytes()
+                || (entry.value().isText()
+                        && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0));
         boolean isNameText = entry.name().isText() && entry.name().indexOf('\0', 0) < 0;
         boolean isDeep = format.isTree()
                 && entry.name().text().chars().filter(c -> c == separator).count() >= Formats.DEEPEST - 1;
-        boolean isPossible = (isText || format.hasBytes()) && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
-        if (!isPossible) {
-            losses.add(Loss.BYTES, entry.name().toString());
-        }
-        return isPossible;
+        return isValuePossible && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
     }
 
     private String name(FileEntry entry) {
+        String name = entry.name().text();
         return switch (format) {
-            case ENV -> EnvFile.variable(entry.name().text());
-            case FOLDER ->
-                Pattern.compile(Pattern.quote(String.valueOf(separator)))
-                        .splitAsStream(entry.name().text())
+            case ENV -> EnvFile.variable(name);
+            case FOLDER -> {
+                String path = separated
+                        .splitAsStream(name)
                         .map(OutgoingFiles::fileName)
                         .collect(Collectors.joining(String.valueOf(separator)));
-            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL ->
-                entry.name().text();
+                yield path.isEmpty() ? "_" : path;
+            }
+            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> name;
         };
     }
 
-    private void addDirectories(String name) {
-        for (int end = name.indexOf(separator); end >= 0; end = name.indexOf(separator, end + 1)) {
-            directories.add(compared(name.substring(0, end)));
-        }
+    private Bytes order(String name) {
+        return switch (format) {
+            case NESTED_JSON, YAML -> nestedOrder(name);
+            case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
+            case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER -> Bytes.EMPTY;
+        };
     }
 
-    private String free(String name) {
-        String free = name;
-        while (directories.contains(compared(free)) || !taken.add(compared(free))) {
-            free += "_";
+    /** Gathers the entries of each directory at the position of its first one. */
+    private Bytes nestedOrder(String name) {
+        String[] names = separated.split(name, -1);
+        ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);
+        for (int depth = 0; depth < names.length - 1; depth++) {
+            if (depth == levels.size() || !levels.get(depth).name().equals(names[depth])) {
+                levels.subList(depth, levels.size()).clear();
+                levels.add(new Level(names[depth], depth == 0 && names[0].isEmpty() ? leadingPosition() : count));
+            }
+            order.putInt(levels.get(depth).position());
         }
-        return free;
+        return Bytes.of(order.putInt(count).array());
     }
 
-    /** Some systems do not tell large letters in names of files from small ones. */
-    private String compared(String name) {
-        return format == FileFormat.FOLDER ? name.toLowerCase(Locale.ROOT) : name;
+    private int leadingPosition() {
+        firstWithLeadingSeparator = OptionalInt.of(firstWithLeadingSeparator.orElse(count));
+        return firstWithLeadingSeparator.getAsInt();
     }
 }

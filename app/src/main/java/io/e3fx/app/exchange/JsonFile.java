@@ -2,11 +2,8 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.Formats;
-import io.e3fx.app.formats.Reformatted;
 import io.e3fx.launcher.client.Bytes;
-import java.io.StringWriter;
-import java.util.List;
+import java.io.Writer;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
@@ -14,8 +11,12 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /** Keys in JSON: in objects, as names with their separators, or as {@code etcdctl get -w json} prints them. Stateless. */
 final class JsonFile {
@@ -29,55 +30,68 @@ final class JsonFile {
 
     private JsonFile() {}
 
-    static String nested(List<FileEntry> entries, char separator) {
-        return written(out -> write(NameTree.of(entries, separator), out));
+    static void writeNested(Iterable<FileEntry> entries, char separator, Writer text) {
+        writeObject(text, out -> new Nested(out).write(entries, separator));
     }
 
-    static String flat(List<FileEntry> entries) {
-        return written(out -> {
-            out.writeStartObject();
-            entries.forEach(entry ->
-                    out.writeStringProperty(entry.name().text(), entry.value().text()));
-            out.writeEndObject();
-        });
+    static void writeFlat(Iterable<FileEntry> entries, Writer text) {
+        writeObject(
+                text,
+                out -> entries.forEach(entry -> out.writeStringProperty(
+                        entry.name().text(), entry.value().text())));
     }
 
-    static String etcdctl(List<FileEntry> entries) {
-        return written(out -> {
-            out.writeStartObject();
+    static void writeEtcdctl(Iterable<FileEntry> entries, Writer text) {
+        writeObject(text, out -> {
+            int count = 0;
             out.writeArrayPropertyStart("kvs");
             for (FileEntry entry : entries) {
                 out.writeStartObject();
                 out.writeStringProperty("key", entry.name().base64());
                 out.writeStringProperty("value", entry.value().base64());
                 out.writeEndObject();
+                count++;
             }
             out.writeEndArray();
-            out.writeNumberProperty("count", entries.size());
-            out.writeEndObject();
+            out.writeNumberProperty("count", count);
         });
     }
 
-    private static String written(Consumer<JsonGenerator> content) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
-            content.accept(out);
+    private static void writeObject(Writer text, Consumer<JsonGenerator> properties) {
+        ObjectWriteContext indented = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+                return new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                                .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+                                .withObjectEmptySeparator("")
+                                .withArrayEmptySeparator(""))
+                        .withObjectIndenter(lines)
+                        .withArrayIndenter(lines);
+            }
+        };
+        try (JsonGenerator out = FACTORY.createGenerator(indented, text)) {
+            out.writeStartObject();
+            properties.accept(out);
+            out.writeEndObject();
+            out.writeRaw('\n');
         }
-        String compact = text.toString();
-        return Formats.pretty(Format.JSON, compact) instanceof Reformatted.Done(String lines) ? lines + "\n" : compact;
     }
 
-    private static void write(NameTree tree, JsonGenerator out) {
-        switch (tree) {
-            case NameTree.Leaf(Bytes value) -> out.writeString(value.text());
-            case NameTree.Branch(var children) -> {
-                out.writeStartObject();
-                children.forEach((name, child) -> {
-                    out.writeName(name);
-                    write(child, out);
-                });
-                out.writeEndObject();
-            }
+    private record Nested(JsonGenerator out) implements NestedWriter {
+        @Override
+        public void startDirectory(String name) {
+            out.writeObjectPropertyStart(name);
+        }
+
+        @Override
+        public void key(String name, Bytes value) {
+            out.writeStringProperty(name, value.text());
+        }
+
+        @Override
+        public void endDirectory() {
+            out.writeEndObject();
         }
     }
 

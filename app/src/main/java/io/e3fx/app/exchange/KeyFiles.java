@@ -4,44 +4,16 @@ import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Reads and writes files and folders with keys; waits for the disk. Stateless. */
+/** Reads files and folders with keys; waits for the disk. Stateless. */
 final class KeyFiles {
 
     private KeyFiles() {}
-
-    /**
-     * Writes keys that fit. A file is there whole or as it was before.
-     *
-     * @param place the file, which may be there already, or a folder that is not there yet
-     */
-    static void write(FileContents contents, FileFormat format, char separator, Path place) throws IOException {
-        if (format == FileFormat.FOLDER) {
-            Files.createDirectory(place);
-            for (FileEntry entry : contents.entries()) {
-                Path file = place.resolve(entry.name().text().replace(separator, '/'));
-                Files.createDirectories(file.getParent());
-                Files.write(file, entry.value().toArray());
-            }
-            return;
-        }
-        byte[] text = format.text(contents.entries(), separator).getBytes(StandardCharsets.UTF_8);
-        Path whole = place.toAbsolutePath();
-        Path written = Files.createTempFile(whole.getParent(), ".export", ".tmp");
-        try {
-            Files.write(written, text);
-            Files.move(written, whole, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(written);
-        }
-    }
 
     /** Reads a file, or all files in a folder. */
     static FileContents read(Path place, char separator) throws UnfitFileException {

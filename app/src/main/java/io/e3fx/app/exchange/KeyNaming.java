@@ -1,8 +1,6 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.FileContents.Naming;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.Trait;
 import io.e3fx.launcher.client.Bytes;
@@ -10,67 +8,16 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keys of a cluster as entries of a file, and back: other programs know nothing of the paths of our tree. Immutable. */
+/** Turns the entries of a file into keys of a cluster. Immutable. */
 record KeyNaming(boolean hasTextPaths, char separator) {
 
     static KeyNaming of(ClusterAccess access) {
         return new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator());
-    }
-
-    /**
-     * What a file has of these.
-     *
-     * @param directory that the names are in
-     */
-    FileContents contents(List<Subtree> subtrees, Key directory, Naming naming) {
-        List<KeyNode> nodes =
-                subtrees.stream().flatMap(tree -> tree.nodes().stream()).toList();
-        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix(directory, nodes);
-        List<FileEntry> entries = new ArrayList<>();
-        Losses.Collector losses = new Losses.Collector();
-        Set<Key> parents = new HashSet<>();
-        nodes.forEach(node -> parents.add(node.key().parent()));
-        for (KeyNode node : nodes) {
-            String key = node.key().toString();
-            Bytes name = node.key().bytes();
-            if (node.isDirectory()) {
-                if (!parents.contains(node.key())) {
-                    losses.add(Loss.EMPTY_DIRECTORY, key);
-                } else if (node.expiration().isPresent()) {
-                    losses.add(Loss.TIME, key);
-                }
-            } else if (!name.startsWith(prefix)) {
-                losses.add(Loss.OWN_VALUE, key);
-            } else {
-                Bytes value = node.value().orElse(Bytes.EMPTY);
-                if (LostBytes.areIn(value)) {
-                    losses.add(Loss.DAMAGED, key);
-                }
-                if (node.expires() && node.remainingTtl().isEmpty()) {
-                    losses.add(Loss.TIME, key);
-                }
-                entries.add(new FileEntry(name.slice(prefix.size(), name.size()), value, node.remainingTtl()));
-            }
-        }
-        return new FileContents(entries, naming, losses.losses());
-    }
-
-    /** What all keys in a directory begin with. In the root that is a slash only where all have it. */
-    private Bytes prefix(Key directory, List<KeyNode> nodes) {
-        Bytes start = Bytes.of(String.valueOf(separator));
-        if (!directory.isRoot()) {
-            return directory.prefix();
-        }
-        boolean allHaveIt = nodes.stream()
-                .filter(node -> !node.isDirectory())
-                .allMatch(node -> node.key().bytes().startsWith(start));
-        return allHaveIt ? start : Bytes.EMPTY;
     }
 
     /** What keys begin with that go into what somebody calls so; without any name they are called as in the file. */

@@ -8,6 +8,8 @@ public enum Loss {
     BYTES,
     /** The key has another name in the file. */
     RENAMED,
+    /** Too many other keys have the same name in the file: the key is omitted. */
+    NAME_TAKEN,
     /** The value has characters that stand for bytes which the API does not show. */
     DAMAGED,
     /** A directory with nothing in it. */

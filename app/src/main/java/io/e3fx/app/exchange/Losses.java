@@ -7,40 +7,63 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What does not go along, and which keys it is about. Immutable.
+ * What is lost between a cluster and a file. Immutable.
  *
- * @param names of keys, for each kind that there is
+ * @param names the first {@link #MAX_NAMES} affected keys of each kind that occurs
+ * @param counts the number of affected keys of each kind that occurs
  */
-public record Losses(Map<Loss, List<String>> names) {
+public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
+
+    static final int MAX_NAMES = 10;
 
     /** Nothing is lost. */
-    static final Losses NONE = new Losses(Map.of());
+    static final Losses NONE = new Losses(Map.of(), Map.of());
 
     public Losses {
         Map<Loss, List<String>> copy = new EnumMap<>(Loss.class);
         names.forEach((loss, keys) -> copy.put(loss, List.copyOf(keys)));
         names = Collections.unmodifiableMap(copy);
+        counts = Map.copyOf(counts);
+    }
+
+    int count(Loss loss) {
+        return counts.getOrDefault(loss, 0);
     }
 
     /** Both together. */
     Losses and(Losses others) {
-        Collector all = new Collector();
-        for (Losses losses : List.of(this, others)) {
-            losses.names.forEach((loss, keys) -> keys.forEach(key -> all.add(loss, key)));
-        }
+        Collector all = new Collector(this);
+        all.addAll(others);
         return all.losses();
     }
 
-    /** Gathers them. Confined to one thread. */
+    /** Gathers losses. Confined to one thread. */
     static final class Collector {
         private final Map<Loss, List<String>> names = new EnumMap<>(Loss.class);
+        private final Map<Loss, Integer> counts = new EnumMap<>(Loss.class);
+
+        Collector() {}
+
+        Collector(Losses initial) {
+            addAll(initial);
+        }
 
         void add(Loss loss, String name) {
-            names.computeIfAbsent(loss, _ -> new ArrayList<>()).add(name);
+            add(loss, List.of(name), 1);
+        }
+
+        private void addAll(Losses losses) {
+            losses.names.forEach((loss, keys) -> add(loss, keys, losses.count(loss)));
+        }
+
+        private void add(Loss loss, List<String> keys, int count) {
+            List<String> kept = names.computeIfAbsent(loss, _ -> new ArrayList<>());
+            kept.addAll(keys.subList(0, Math.min(keys.size(), MAX_NAMES - kept.size())));
+            counts.merge(loss, count, Integer::sum);
         }
 
         Losses losses() {
-            return new Losses(names);
+            return new Losses(names, counts);
         }
     }
 }

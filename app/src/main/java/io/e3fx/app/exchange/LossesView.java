@@ -24,14 +24,14 @@ final class LossesView extends VBox {
 
     void show(Losses losses) {
         getChildren().clear();
-        losses.names().forEach((loss, names) -> getChildren().add(sentence(loss, names)));
+        losses.names().forEach((loss, names) -> getChildren().add(sentence(loss, names, losses.count(loss))));
         Nodes.show(this, !losses.names().isEmpty());
     }
 
-    private Label sentence(Loss loss, List<String> names) {
+    private Label sentence(Loss loss, List<String> names, int count) {
         String some = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
-                + (names.size() > MOST_NAMED ? ", \u2026" : "");
-        Label label = Nodes.label(texts.get("loss." + loss, names.size(), some), "dialog-sentence");
+                + (count > MOST_NAMED ? ", \u2026" : "");
+        Label label = Nodes.label(texts.get("loss." + loss, count, some), "dialog-sentence");
         label.setGraphic(new IconView(Icon.WARNING));
         label.setWrapText(true);
         label.setMinHeight(Label.USE_PREF_SIZE);

@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Collectors;
 
 /** Keys as Java's properties, read and written by Java itself. Stateless. */
 final class PropertiesFile {
@@ -16,23 +17,24 @@ final class PropertiesFile {
     private PropertiesFile() {}
 
     /** In ASCII, which every version of Java reads. */
-    static String write(List<FileEntry> entries) {
-        Properties properties = new Properties();
-        entries.forEach(entry ->
-                properties.setProperty(entry.name().text(), entry.value().text()));
-        StringWriter text = new StringWriter();
-        try {
-            properties.store(text, null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
+        for (FileEntry entry : entries) {
+            Properties one = new Properties();
+            one.setProperty(entry.name().text(), entry.value().text());
+            StringWriter text = new StringWriter();
+            one.store(text, null);
+            // The first line is the date.
+            String line = text.toString().lines().toList().getLast();
+            for (int i = 0; i < line.length(); i++) {
+                char c = line.charAt(i);
+                if (c >= ' ' && c <= '~') {
+                    out.write(c);
+                } else {
+                    out.write("\\u" + HexFormat.of().withUpperCase().toHexDigits(c));
+                }
+            }
+            out.write('\n');
         }
-        return text.toString().lines().skip(1).map(line -> ascii(line) + "\n").collect(Collectors.joining());
-    }
-
-    private static String ascii(String line) {
-        return line.chars()
-                .mapToObj(c -> c >= ' ' && c <= '~' ? String.valueOf((char) c) : "\\u%04X".formatted(c))
-                .collect(Collectors.joining());
     }
 
     static FileContents read(String text) throws UnfitFileException {

@@ -4,17 +4,27 @@ import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.launcher.client.Bytes;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.StreamDataWriter;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.emitter.Emitter;
+import org.snakeyaml.engine.v2.events.DocumentEndEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.events.StreamStartEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -47,40 +57,67 @@ final class YamlFile {
 
     private YamlFile() {}
 
-    static String write(List<FileEntry> entries, char separator) {
-        StringBuilder out = new StringBuilder();
-        new Dump(DUMPED).dumpNode(node(NameTree.of(entries, separator)), new StreamDataWriter() {
+    static void write(Iterable<FileEntry> entries, char separator, Writer text) {
+        Emitter out = new Emitter(DUMPED, new StreamDataWriter() {
             @Override
-            public void write(String text) {
-                out.append(text);
+            public void write(String part) {
+                write(part, 0, part.length());
             }
 
             @Override
-            public void write(String text, int from, int length) {
-                out.append(text, from, from + length);
+            public void write(String part, int from, int length) {
+                try {
+                    text.write(part, from, length);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }
         });
-        return out.toString();
+        Nested nested = new Nested(out);
+        out.emit(new StreamStartEvent());
+        out.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+        nested.startMapping();
+        nested.write(entries, separator);
+        nested.endDirectory();
+        out.emit(new DocumentEndEvent(false));
+        out.emit(new StreamEndEvent());
     }
 
-    private static Node node(NameTree tree) {
-        return switch (tree) {
-            case NameTree.Leaf(Bytes value)
-            when !value.isText() -> new ScalarNode(BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
-            case NameTree.Leaf(Bytes value) ->
-                new ScalarNode(
-                        Tag.STR, value.text(), isBlock(value.text()) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
-            case NameTree.Branch(var children) -> {
-                List<NodeTuple> tuples = new ArrayList<>();
-                children.forEach((name, child) -> tuples.add(new NodeTuple(
-                        new ScalarNode(
-                                Tag.STR,
-                                name,
-                                PLAIN_NAME.matcher(name).matches() ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED),
-                        node(child))));
-                yield new MappingNode(Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
+    private record Nested(Emitter out) implements NestedWriter {
+        @Override
+        public void startDirectory(String name) {
+            name(name);
+            startMapping();
+        }
+
+        @Override
+        public void key(String name, Bytes value) {
+            name(name);
+            if (value.isText()) {
+                String text = value.text();
+                scalar(Tag.STR, text, isBlock(text) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
+            } else {
+                scalar(BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
             }
-        };
+        }
+
+        @Override
+        public void endDirectory() {
+            out.emit(new MappingEndEvent());
+        }
+
+        void startMapping() {
+            out.emit(new MappingStartEvent(Optional.empty(), Optional.of(Tag.MAP.getValue()), true, FlowStyle.BLOCK));
+        }
+
+        private void name(String name) {
+            scalar(Tag.STR, name, PLAIN_NAME.matcher(name).matches() ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
+        }
+
+        private void scalar(Tag tag, String text, ScalarStyle style) {
+            ImplicitTuple implicit = new ImplicitTuple(style == ScalarStyle.PLAIN, tag.equals(Tag.STR));
+            out.emit(new ScalarEvent(Optional.empty(), Optional.of(tag.getValue()), implicit, text, style));
+        }
     }
 
     /** Whether people read the value better as lines. */

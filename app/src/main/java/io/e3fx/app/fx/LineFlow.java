@@ -12,6 +12,7 @@ import javafx.css.StyleableProperty;
 import javafx.css.StyleablePropertyFactory;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -155,6 +156,16 @@ public abstract class LineFlow<C extends Region> extends Region {
     /** The cells in sight. */
     public final List<C> cells() {
         return cells.stream().filter(Region::isVisible).toList();
+    }
+
+    /** The cells in sight; none while the list or one of its parents is hidden. */
+    public final List<C> showingCells() {
+        for (Node node = this; node != null; node = node.getParent()) {
+            if (!node.isVisible()) {
+                return List.of();
+            }
+        }
+        return getScene() == null ? List.of() : cells();
     }
 
     /** Its own layout is all that changes: the window around it is left alone. */

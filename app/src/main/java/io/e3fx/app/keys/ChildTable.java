@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Key;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.input.KeyEvent;
@@ -18,14 +19,16 @@ final class ChildTable extends LineFlow<ChildRow> {
     private final Texts texts;
     private final InstantSource clock;
     private final Consumer<Key> open;
+    private final UnaryOperator<TreeEntry> complete;
     private Children children = Children.none();
     private Optional<Key> chosen = Optional.empty();
     private ColumnWidths columns = ColumnWidths.styled();
 
-    ChildTable(Texts texts, InstantSource clock, Consumer<Key> open) {
+    ChildTable(Texts texts, InstantSource clock, Consumer<Key> open, UnaryOperator<TreeEntry> complete) {
         this.texts = texts;
         this.clock = clock;
         this.open = open;
+        this.complete = complete;
         setId("directory-table");
         getStyleClass().add("child-table");
         setAccessibleRole(AccessibleRole.LIST_VIEW);
@@ -68,7 +71,7 @@ final class ChildTable extends LineFlow<ChildRow> {
 
     @Override
     protected void fill(ChildRow row, int place) {
-        TreeEntry entry = children.get(place);
+        TreeEntry entry = complete.apply(children.get(place));
         row.use(columns);
         row.show(entry, place, chosen.filter(entry.key()::equals).isPresent());
     }

@@ -90,7 +90,10 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         HBox footer = new HBox(summary);
         footer.getStyleClass().add("pane-footer");
         setTop(new VBox(header));
-        table = new ChildTable(texts, clock, actions::open);
+        table = new ChildTable(texts, clock, actions::open, model.previews()::complete);
+        subscriptions.add(model.previews()
+                .add(new RowPreviews.Viewport(
+                        () -> table.showingCells().stream().flatMap(row -> row.entry().stream()), table::refresh)));
         VBox.setVgrow(table, Priority.ALWAYS);
         columnHeader = new ColumnHeader(table, columns, texts);
         subscriptions.add(columnHeader.follow());

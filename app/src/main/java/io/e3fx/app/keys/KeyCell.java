@@ -69,6 +69,9 @@ final class KeyCell extends HBox {
         /** Whether the keyboard stands on the line. */
         boolean isCursor(LineId id);
 
+        /** The entry with what is known of its value and TTL. */
+        TreeEntry complete(TreeEntry entry);
+
         /** What is looked for in names. */
         Filter filter();
     }
@@ -101,6 +104,7 @@ final class KeyCell extends HBox {
     private Optional<Tooltip> whole = Optional.empty();
 
     private Optional<TreeLine> shown = Optional.empty();
+    private Optional<TreeEntry> entry = Optional.empty();
     private int place;
     private boolean isChosen;
     private boolean isCursor;
@@ -159,9 +163,12 @@ final class KeyCell extends HBox {
 
     /** Whether a time runs down in it. */
     boolean hasTime() {
-        return shown.isPresent()
-                && shown.get().row() instanceof TreeRow.Node node
-                && node.entry().expiration().isPresent();
+        return entry.flatMap(TreeEntry::expiration).isPresent();
+    }
+
+    /** The key or directory that is shown; absent for a remark. */
+    Optional<TreeEntry> entry() {
+        return entry;
     }
 
     @Override
@@ -191,6 +198,7 @@ final class KeyCell extends HBox {
     /** Shows this line. */
     void show(TreeLine now, int newPlace) {
         shown = Optional.of(now);
+        entry = now.row() instanceof TreeRow.Node node ? Optional.of(host.complete(node.entry())) : Optional.empty();
         place = newPlace;
         isChosen = now.isNode() && host.isChosen(now.key());
         isCursor = host.isCursor(now.id());
@@ -211,14 +219,13 @@ final class KeyCell extends HBox {
         Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
         Nodes.show(bell, now.isNode() && host.isWatched(now.key()));
         if (now.row() instanceof TreeRow.Node node) {
-            showNode(now, node);
+            showNode(now, node, entry.orElseThrow());
         } else {
             showRemark(now.row());
         }
     }
 
-    private void showNode(TreeLine now, TreeRow.Node row) {
-        TreeEntry entry = row.entry();
+    private void showNode(TreeLine now, TreeRow.Node row, TreeEntry entry) {
         String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
         String end = row.count().isPresent() ? Texts.number(row.count().getAsInt()) : "";
         String time = "";

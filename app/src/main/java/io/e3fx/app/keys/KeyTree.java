@@ -284,7 +284,7 @@ public final class KeyTree {
             if (change.isRemoval()) {
                 next = children.minus(child);
             } else if (!isDeeper) {
-                next = children.plus(present.map(change.entry()::withTtlOf).orElse(change.entry()));
+                next = children.plus(change.entry());
             } else {
                 next = children.plus(TreeEntry.directory(child, change.modifiedIndex()));
             }

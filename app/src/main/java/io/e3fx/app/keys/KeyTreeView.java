@@ -58,6 +58,9 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
         subscriptions.add(model.subscribe((_, keys) -> flash(keys)));
         subscriptions.add(model.filterProperty().subscribe(_ -> list.refresh()));
+        subscriptions.add(model.previews()
+                .add(new RowPreviews.Viewport(
+                        () -> list.showingCells().stream().flatMap(cell -> cell.entry().stream()), list::refresh)));
         Ticking ticking = new Ticking(CLOCK_TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
@@ -251,6 +254,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public boolean isDropTarget(Key id) {
             return dropTarget.filter(id::equals).isPresent();
+        }
+
+        @Override
+        public TreeEntry complete(TreeEntry entry) {
+            return model.previews().complete(entry);
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,10 +48,14 @@ public final class KeyTreeViewModel {
     /** With more matches the directories that lead to them are not opened by themselves. */
     static final int MOST_OPENED_MATCHES = 1000;
 
+    /** Rows that scroll out of sight within this time are not loaded. */
+    private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
+
     private final Key top;
     private final Function<Problem, String> sentences;
     private final DirectoryLoads loads;
     private final Rereads rereads;
+    private final RowPreviews previews;
     private final Filtering filtering;
     private final DirectoryContents contents;
     private final ReadOnlyObjectWrapper<KeyTree> tree;
@@ -84,6 +89,12 @@ public final class KeyTreeViewModel {
         this.sentences = sentences;
         loads = new DirectoryLoads(access, background, _ -> showLines(), this::loaded);
         rereads = new Rereads(access, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
+        previews = new RowPreviews(
+                access,
+                background,
+                load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
+                directory -> reread(
+                        directory.key(), new ReadResult.Found(directory.asDirectory(), directory.modifiedIndex())));
         filtering = new Filtering(background, tree::get, this::filtered);
         contents = new DirectoryContents(top, tree::get, filtering, loads);
         filter.subscribe(filtering::set);
@@ -122,6 +133,11 @@ public final class KeyTreeViewModel {
     /** Only lines whose name contains this are shown, with what leads to them; with a slash: whose path does. */
     public StringProperty filterProperty() {
         return filter;
+    }
+
+    /** The values and TTLs of the visible rows. */
+    RowPreviews previews() {
+        return previews;
     }
 
     /** What is looked for. */
@@ -260,6 +276,7 @@ public final class KeyTreeViewModel {
         directories.addAll(tree.get().loadedDirectories());
         directories.add(top);
         contents.forgetRemarks();
+        previews.invalidateAll();
         loads.later(directories);
         changed(directories, Set.of());
     }
@@ -267,6 +284,7 @@ public final class KeyTreeViewModel {
     /** Lets time pass: what may have changed without an event is read again. To be called about once a second. */
     public void tick(Instant now) {
         rereads.tick(now);
+        previews.tick(now);
     }
 
     /** Takes what the watch told, in order; all events change the screen at once. */
@@ -287,7 +305,6 @@ public final class KeyTreeViewModel {
         if (!events.isEmpty()) {
             KeyTree.Step step = tree.get().apply(events);
             tree.set(step.tree());
-            events.forEach(event -> rereads.changed(event.node().key()));
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
             if (tree.get().directory(top).isEmpty() && !contents.remarked().contains(top)) {
@@ -302,6 +319,7 @@ public final class KeyTreeViewModel {
      */
     public void acceptSilent(Event event) {
         TreeEntry entry = TreeEntry.of(event.node());
+        previews.noteTtl(event.node());
         if (event.action().isRemoval()) {
             tree.set(tree.get().missing(entry.key(), entry.modifiedIndex()));
         } else {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads single keys again of whose changes no watcher is told: hidden ones, and those whose time has run out without an
- * event, because it may have been refreshed. Also reads the TTLs that events lack. Confined to the FX thread.
+ * event, because it may have been refreshed. Confined to the FX thread.
  */
 final class Rereads {
 
@@ -54,7 +54,6 @@ final class Rereads {
     private final Set<Key> hidden = new LinkedHashSet<>();
     private final Set<Key> running = new HashSet<>();
     private final Map<Key, Instant> nextTimes = new HashMap<>();
-    private final UnknownTtls unknownTtls = new UnknownTtls();
     private Instant nextHidden = Instant.MIN;
 
     /**
@@ -93,15 +92,6 @@ final class Rereads {
         }
     }
 
-    /** An event has changed this key. */
-    void changed(Key key) {
-        if (tree.get().entry(key).filter(TreeEntry::hasUnknownTtl).isPresent()) {
-            unknownTtls.add(key);
-        } else {
-            unknownTtls.remove(key);
-        }
-    }
-
     /** Reads what is due; to be called about once a second. */
     void tick(Instant now) {
         if (!now.isBefore(nextHidden)) {
@@ -109,9 +99,6 @@ final class Rereads {
             readHidden();
         }
         readOverdue(now);
-        if (running.size() < MOST_AT_ONCE) {
-            unknownTtls.tick(this::read);
-        }
     }
 
     private void readHidden() {

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param key the whole path
  * @param isDirectory whether it is a directory
  * @param glance the beginning of the value in one line; empty for directories
- * @param expiration when the cluster removes it, if that is known
+ * @param lacksValue whether it is a key that was listed without its value
+ * @param expiration when the cluster removes it; in the tree absent for a lease, see {@link LeaseExpirations}
  * @param lease the ID of its v3 lease; 0: none
  * @param modifiedIndex the index of its last change
  * @param createdIndex the index at which it was made
@@ -24,6 +25,7 @@ public record TreeEntry(
         Key key,
         boolean isDirectory,
         String glance,
+        boolean lacksValue,
         Optional<Instant> expiration,
         long lease,
         long modifiedIndex,
@@ -38,7 +40,8 @@ public record TreeEntry(
                 node.key(),
                 node.isDirectory(),
                 node.value().map(TreeEntry::glance).orElse(""),
-                node.expiration(),
+                !node.isDirectory() && node.value().isEmpty(),
+                node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
                 node.modifiedIndex(),
                 node.createdIndex());
@@ -46,7 +49,7 @@ public record TreeEntry(
 
     /** A directory of which nothing is known but that it is there. */
     static TreeEntry directory(Key key, long createdIndex) {
-        return new TreeEntry(key, true, "", Optional.empty(), 0, createdIndex, createdIndex);
+        return new TreeEntry(key, true, "", false, Optional.empty(), 0, createdIndex, createdIndex);
     }
 
     /** Whether it has a lease whose TTL was not read. */
@@ -54,11 +57,9 @@ public record TreeEntry(
         return lease != 0 && expiration.isEmpty();
     }
 
-    /** The same with the expiration of an earlier version, if it has stayed on that version's lease. */
-    TreeEntry withTtlOf(TreeEntry earlier) {
-        return hasUnknownTtl() && lease == earlier.lease
-                ? new TreeEntry(key, isDirectory, glance, earlier.expiration, lease, modifiedIndex, createdIndex)
-                : this;
+    /** The same with what was loaded for its row. */
+    TreeEntry with(String preview, Optional<Instant> end) {
+        return new TreeEntry(key, isDirectory, preview, lacksValue, end, lease, modifiedIndex, createdIndex);
     }
 
     /** A directory as the API tells it; its time to live is that of when it is asked for. */

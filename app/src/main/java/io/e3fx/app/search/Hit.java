@@ -29,6 +29,10 @@ public record Hit(
                 : Optional.empty();
     }
 
+    Hit expiring(Optional<Instant> end) {
+        return new Hit(key, isDirectory, excerpt, end, lease, modifiedIndex);
+    }
+
     /** Whether it has a lease whose TTL was not read. */
     boolean hasUnknownTtl() {
         return lease != 0 && expiration.isEmpty();

@@ -282,7 +282,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
 
     /** Writes the texts anew. With new cells a click that is under way would be lost. */
     private void tick() {
-        model.tick(update -> {
+        model.tick(clock.instant(), update -> {
             Set<Key> before = Set.copyOf(chosen());
             update.run();
             reselect(before);

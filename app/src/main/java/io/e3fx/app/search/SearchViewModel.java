@@ -2,15 +2,14 @@ package io.e3fx.app.search;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
-import io.e3fx.app.keys.UnknownTtls;
+import io.e3fx.app.keys.LeaseExpirations;
 import io.e3fx.app.search.Search.End;
 import io.e3fx.app.search.Search.News;
 import io.e3fx.app.session.KeyScan;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class SearchViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
     private final ReadOnlyObjectWrapper<Long> looked = new ReadOnlyObjectWrapper<>(0L);
     private final ObservableList<Hit> hits = FXCollections.observableArrayList();
-    private final UnknownTtls unknownTtls = new UnknownTtls();
+    private final LeaseExpirations leases;
     private Subscription underWay = Subscription.EMPTY;
     private long openedIndex;
     private boolean isTimed;
@@ -69,6 +68,7 @@ public final class SearchViewModel implements AutoCloseable {
         this.top = top;
         this.separator = separator;
         this.background = background;
+        this.leases = new LeaseExpirations(keys.keys(), background, this::loadTtls);
     }
 
     /** The directory that has all keys of the page. */
@@ -116,25 +116,29 @@ public final class SearchViewModel implements AutoCloseable {
         if (isOther) {
             hits.setAll(now);
         }
-        now.stream()
-                .filter(hit -> hit.hasUnknownTtl() && changes.containsKey(hit.key()))
-                .forEach(hit -> unknownTtls.add(hit.key()));
         return isOther;
     }
 
     /**
-     * Reads a few of the TTLs that events did not have; to be called about once a second.
+     * Reads and shows the TTLs that events did not have; to be called about once a second.
      *
-     * @param update runs each update of the hits
+     * @param update runs an update of the hits
      */
-    void tick(Consumer<Runnable> update) {
-        unknownTtls.tick(key -> background.run(() -> keys.readOne(key), result -> {
-            if (result instanceof ReadResult.Found(KeyNode node, var _)) {
-                update.accept(() -> hits.replaceAll(hit -> hit.key().equals(key) && hit.lease() == node.lease()
-                        ? hit.after(node).orElse(hit)
-                        : hit));
-            }
-        }));
+    void tick(Instant now, Consumer<Runnable> update) {
+        leases.tick(now);
+        List<Hit> timed = hits.stream()
+                .map(hit -> isTimed && hit.hasUnknownTtl() ? hit.expiring(leases.of(hit.lease())) : hit)
+                .toList();
+        if (!timed.equals(hits)) {
+            update.accept(() -> hits.setAll(timed));
+        }
+        loadTtls();
+    }
+
+    private void loadTtls() {
+        if (isTimed) {
+            leases.load(hits.stream().filter(Hit::hasUnknownTtl).map(Hit::lease).toList());
+        }
     }
 
     /** A directory takes with it what is in it; of that nothing is told. */

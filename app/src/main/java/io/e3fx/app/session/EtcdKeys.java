@@ -17,6 +17,7 @@ import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Write;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,16 @@ final class EtcdKeys implements KeyAccess {
             }
             return client.list(directory, listing);
         });
+    }
+
+    @Override
+    public Result<List<KeyNode>> readAll(List<Key> keys) throws InterruptedException {
+        return Result.of(() -> client.readAll(keys));
+    }
+
+    @Override
+    public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+        return Result.of(() -> client.leaseTtl(lease).map(ttl -> Instant.now().plus(ttl)));
     }
 
     @Override

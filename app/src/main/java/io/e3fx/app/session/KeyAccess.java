@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -46,6 +47,16 @@ public interface KeyAccess {
      * interrupted; an exception of the listing ends the reading too, and comes out.
      */
     ReadResult list(Key directory, Listing listing);
+
+    /** Reads the values that a listing has omitted; see {@link io.e3fx.launcher.client.ClusterClient#readAll}. */
+    default Result<List<KeyNode>> readAll(List<Key> keys) throws InterruptedException {
+        return new Result.Done<>(List.of());
+    }
+
+    /** When a lease expires; absent if the user may not read it. */
+    default Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+        return new Result.Done<>(Optional.empty());
+    }
 
     /** Applies one write. */
     WriteResult write(Write write);

@@ -53,9 +53,14 @@ public final class KeyScan {
         return pages.isPresent() ? readPages(pages.get(), directory, listing) : readDirectories(directory, listing);
     }
 
-    /** Reads one key. */
-    public ReadResult readOne(Key key) {
-        return keys.read(key);
+    /** Reads the same keys for an export. */
+    public SelectionReader selections() {
+        return new SelectionReader(keys, pages);
+    }
+
+    /** Reads single keys and leases. */
+    public KeyAccess keys() {
+        return keys;
     }
 
     private static Result readPages(SubtreeListing pages, Key directory, Listing listing) throws InterruptedException {

@@ -12,9 +12,7 @@ import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
-import io.e3fx.app.session.Subtree;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -24,7 +22,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -148,33 +145,15 @@ class DifferenceSurveyTest {
     }
 
     @Test
-    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
-        KeyNode leased = new KeyNode(
-                Key.of("/a"),
-                Optional.of(Bytes.of("v")),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                1,
-                1,
-                7,
-                1);
-        FileContents contents = KeyNaming.of(V2.with(ApiVersion.V3))
-                .contents(List.of(new Subtree(List.of(leased))), Key.ROOT, FileContents.Naming.WHOLE);
-        assertThat(contents.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
-    }
-
-    @Test
     void aKeyOfTheV3ApiMayBeADirectoryToo() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
         Result result = survey(V2.with(ApiVersion.V3)).ofFile(file, "", Scope.THERE, () -> false);
-        KeyNaming naming = KeyNaming.of(V2.with(ApiVersion.V3));
         List<KeyNode> wanted = found(result).list().stream()
                 .map(one -> one.wanted().orElseThrow())
                 .toList();
-        assertThat(naming.contents(List.of(new Subtree(wanted)), Key.ROOT, FileContents.Naming.RELATIVE)
-                        .entries())
-                .containsExactlyInAnyOrder(new FileEntry("d", "3"), new FileEntry("d/e", "4"));
+        assertThat(wanted)
+                .filteredOn(node -> !node.isDirectory())
+                .extracting(node -> node.key().bytes() + "=" + node.value().orElseThrow())
+                .containsExactlyInAnyOrder("d=3", "d/e=4");
     }
 }

@@ -1,35 +1,47 @@
 package io.e3fx.app.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.e3fx.app.exchange.ExportViewModel.State;
 import io.e3fx.app.exchange.ExportViewModel.Written;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
-import io.e3fx.app.session.SubtreeReader;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.KeyScan;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Write;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is shown before a file is written, and what is in it then. */
 class ExportViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final ExportViewModel model = new ExportViewModel(
-            keys,
-            ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
-            new Background(Runnable::run, new FxMailbox(Runnable::run)));
+    private final ExportViewModel model = model(keys);
 
     @TempDir
     Path home;
+
+    private static ExportViewModel model(KeyAccess keys) {
+        return new ExportViewModel(
+                new KeyScan(keys, Optional.empty()).selections(), '/', new Background(Runnable::run, new FxMailbox(Runnable::run)));
+    }
 
     private State.Ready ready() {
         assertThat(model.stateProperty().get()).isInstanceOf(State.Ready.class);
@@ -83,14 +95,73 @@ class ExportViewModelTest {
     }
 
     @Test
-    void moreThanAFileTakesIsRefusedBeforeItIsRead() {
-        for (int i = 0; i < FileLimits.MOST_KEYS; i++) {
-            keys.put("/app/" + i, "");
+    void thereIsNoLimitAndProgressIsReported() throws Exception {
+        int count = FileLimits.MOST_KEYS + 2000;
+        for (int i = 0; i < count; i++) {
+            keys.put("/app/a/" + i, "");
         }
+        List<State> states = new ArrayList<>();
+        model.stateProperty().subscribe(state -> states.add(state));
+        model.formatProperty().set(FileFormat.ENV);
         model.read(List.of(Key.of("/app")));
-        assertThat(model.stateProperty().get())
-                .isInstanceOfSatisfying(
-                        State.Unread.class,
-                        unread -> assertThat(unread.why()).isInstanceOf(SubtreeReader.Result.TooLarge.class));
+        assertThat(ready().losses().count(Loss.RENAMED)).isEqualTo(count);
+        assertThat(ready().losses().names().get(Loss.RENAMED)).hasSize(Losses.MAX_NAMES);
+        Path file = home.resolve("app.env");
+        assertThat(write(file)).isEqualTo(new Written.Done(file));
+        assertThat(Files.readAllLines(file)).hasSize(count).doesNotHaveDuplicates();
+        assertThat(states).contains(new State.Reading(1000), new State.Writing(1000, count));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCancelledWriteLeavesTheTargetAsItWas(FileFormat format) throws Exception {
+        Path file = Files.writeString(home.resolve("old"), "before");
+        Export export = Exports.of(List.of(new FileEntry("a", "1"), new FileEntry("b", "2")), format);
+        Path place = format == FileFormat.FOLDER ? home.resolve("new") : file;
+        try {
+            assertThatIOException()
+                    .isThrownBy(() -> export.write(place, _ -> Thread.currentThread().interrupt()));
+        } finally {
+            var _ = Thread.interrupted();
+        }
+        assertThat(file).hasContent("before");
+        assertThat(home.toFile().list()).containsExactly("old");
+    }
+
+    @Test
+    void keysThatASecondMemberSendsAgainAreWrittenOnce() {
+        keys.put("/app/a", "1");
+        ExportViewModel retried = model(
+                new KeyAccess() {
+                    @Override
+                    public ReadResult list(Key directory, Listing listing) {
+                        var _ = keys.list(directory, listing);
+                        return keys.list(directory, listing);
+                    }
+
+                    @Override
+                    public WriteResult write(Write write) {
+                        throw new AssertionError();
+                    }
+                });
+        retried.formatProperty().set(FileFormat.ENV);
+        retried.read(List.of(Key.of("/app")));
+        assertThat(retried.stateProperty().get())
+                .isEqualTo(new State.Ready(1, OptionalLong.empty(), Losses.NONE, "a=1\n"));
+    }
+
+    @Test
+    void aMissingKeyIsReported() {
+        model.read(List.of(Key.of("/none")));
+        assertThat(model.stateProperty().get()).isInstanceOf(State.Unread.class);
+    }
+
+    @Test
+    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
+        try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
+            source.key(new KeyNode(
+                    Key.of("/a"), Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), List.of(), 1, 1, 7, 1));
+            assertThat(source.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
+        }
     }
 }

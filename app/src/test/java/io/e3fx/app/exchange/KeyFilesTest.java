@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.app.exchange.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -89,10 +90,10 @@ class KeyFilesTest {
     }
 
     @Test
-    void whatASpreadsheetWouldCalculateIsWrittenAsText() {
-        String table =
-                CsvFile.write(List.of(new FileEntry("=a", "+1"), new FileEntry("b", "'@x"), new FileEntry("c", "'s")));
-        assertThat(table.lines().skip(1)).containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
+    void whatASpreadsheetWouldCalculateIsWrittenAsText() throws Exception {
+        StringWriter table = new StringWriter();
+        CsvFile.write(List.of(new FileEntry("=a", "+1"), new FileEntry("b", "'@x"), new FileEntry("c", "'s")), table);
+        assertThat(table.toString().lines().skip(1)).containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
     }
 
     @Test
@@ -175,7 +176,7 @@ class KeyFilesTest {
                 .isEqualTo(new FileContents(
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
-                        new Losses(Map.of(Loss.TIME, List.of("/c")))));
+                        new Losses(Map.of(Loss.TIME, List.of("/c")), Map.of(Loss.TIME, 1))));
         assertRefused("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, "key");
         assertRefused("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
         assertRefused("x.json", "[1]", Fault.NO_NAMES);

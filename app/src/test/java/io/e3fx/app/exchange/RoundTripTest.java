@@ -3,6 +3,7 @@ package io.e3fx.app.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,8 +131,11 @@ class RoundTripTest {
     void aFileHasWhatWasWritten(FileFormat format) throws Exception {
         for (int seed = 0; seed < RUNS; seed++) {
             List<FileEntry> entries = entries(new Random(seed));
-            FileContents fitted = FormatFitting.fit(new FileContents(entries, Losses.NONE), format, '/');
-            String text = format.text(fitted.entries(), '/');
+            Export export = Exports.of(entries, format);
+            FileContents fitted = Exports.contents(export);
+            StringWriter out = new StringWriter();
+            export.write(out, () -> false, _ -> {});
+            String text = out.toString();
             FileContents read = KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), '/');
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
@@ -147,9 +151,9 @@ class RoundTripTest {
     void aFolderHasWhatWasWritten(@TempDir Path home) throws Exception {
         for (int seed = 0; seed < RUNS / 4; seed++) {
             Path folder = home.resolve("f" + seed);
-            FileContents all = new FileContents(entries(new Random(seed)), Losses.NONE);
-            FileContents fitted = FormatFitting.fit(all, FileFormat.FOLDER, '/');
-            KeyFiles.write(fitted, FileFormat.FOLDER, '/', folder);
+            Export export = Exports.of(entries(new Random(seed)), FileFormat.FOLDER);
+            FileContents fitted = Exports.contents(export);
+            export.write(folder, _ -> {});
             assertThat(sorted(KeyFiles.read(folder, '/').entries()))
                     .as("seed %d", seed)
                     .isEqualTo(sorted(withTimes(fitted.entries(), FileFormat.FOLDER)));

@@ -36,7 +36,7 @@ class ChildTableTest {
 
     @Start
     void start(Stage stage) {
-        table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), key -> opened.add(key.toString()));
+        table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), key -> opened.add(key.toString()), entry -> entry);
         stage.setScene(new Scene(table, 500, 280));
         stage.show();
         table.show(Children.of(Stream.concat(
@@ -86,7 +86,7 @@ class ChildTableTest {
     }
 
     private static TreeEntry v3Directory(String key, long modifiedIndex) {
-        return new TreeEntry(Key.of(key), true, "", Optional.empty(), 0, modifiedIndex, 0);
+        return new TreeEntry(Key.of(key), true, "", false, Optional.empty(), 0, modifiedIndex, 0);
     }
 
     @Test

@@ -41,7 +41,7 @@ class ColumnHeaderTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        table = new ChildTable(texts, InstantSource.fixed(Instant.EPOCH), _ -> {});
+        table = new ChildTable(texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, entry -> entry);
         header = new ColumnHeader(table, columns, texts);
         header.follow();
         VBox.setVgrow(table, Priority.ALWAYS);

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,19 @@ public interface ClusterClient extends AutoCloseable {
      *     is neither
      */
     Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException;
+
+    /**
+     * Reads, in few requests, the values that a listing has omitted. The result has no TTLs, and lacks the keys that do not
+     * exist or that the user may not read. Empty for an API whose listings omit nothing.
+     */
+    default List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+        return List.of();
+    }
+
+    /** The remaining TTL of a lease, at least one second; absent if the user may not read it, or the API has no leases. */
+    default Optional<Duration> leaseTtl(long lease) throws EtcdException, InterruptedException {
+        return Optional.empty();
+    }
 
     /** Changes keys. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException;

@@ -12,7 +12,7 @@ public interface Listing {
     /** One child; of a directory without what is below it. */
     void child(KeyNode child);
 
-    /** Whether the values of keys are wanted: an API may leave them out, at least those of directories with many keys. */
+    /** Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs. */
     default boolean wantsValues() {
         return true;
     }

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.client;
 
+import java.util.List;
+
 /**
  * Reads the keys below a directory page by page, whichever directories they are in. Thread-safe; blocks as {@link
  * ClusterClient} does.
@@ -13,4 +15,13 @@ public interface SubtreeListing {
      * @return whether there is anything
      */
     boolean listAll(Key directory, Listing listing) throws EtcdException, InterruptedException;
+
+    /**
+     * Hands over the selected keys and all keys below the selected directories, and of the directories only the empty ones.
+     *
+     * @return the revision at which all of them were read
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if that revision is compacted meanwhile, or {@link
+     *     ErrorCode#KEY_NOT_FOUND} if a selected key does not exist
+     */
+    long listAtOneRevision(List<Key> selection, Listing listing) throws EtcdException, InterruptedException;
 }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
@@ -8,11 +9,13 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
@@ -24,12 +27,14 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
@@ -91,7 +96,9 @@ class ClusterLoadIT {
             requests.set(0);
             Children children = list("/small", new Children(wantsValues));
             assertThat(children.nodes).filteredOn(KeyNode::isDirectory).hasSize(100);
-            assertThat(children.values()).containsExactlyInAnyOrder("/small/050-key", "/small/key");
+            assertThat(children.nodes).hasSize(102);
+            assertThat(children.values())
+                    .containsExactlyInAnyOrderElementsOf(wantsValues ? List.of("/small/050-key", "/small/key") : List.of());
             assertThat(requests).hasValueLessThanOrEqualTo(6);
         }
     }
@@ -133,7 +140,7 @@ class ClusterLoadIT {
         connect(kind);
         put(names(300, "/compacted/%03d/x"::formatted));
         put(List.of("/compacted/key"));
-        Children children = list("/compacted", new Children(false) {
+        Children children = list("/compacted", new Children(true) {
             @Override
             public void received(long bytes) {
                 try {
@@ -154,7 +161,89 @@ class ClusterLoadIT {
         for (int count : List.of(MAX_TXN_OPS, MAX_TXN_OPS + 1, 100)) {
             List<String> keys = names(count, i -> "/ops" + count + "/" + i);
             put(keys);
-            assertThat(list("/ops" + count, new Children(false)).values()).containsExactlyInAnyOrderElementsOf(keys);
+            assertThat(client.readAll(keys.stream().map(Key::of).toList()))
+                    .extracting(node -> node.value().orElseThrow().text())
+                    .isEqualTo(keys);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aListingReadsNoValuesOrTtlsAndABatchOfValuesIsOneRequest(Kind kind) throws Exception {
+        connect(kind);
+        List<Key> keys = names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
+        for (Key key : keys) {
+            writer.write(new Write.Set(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
+        }
+        Children children = list("/rows", new Children(false));
+        assertThat(children.nodes).hasSize(16).allMatch(node -> node.lease() != 0);
+        assertThat(children.bytes).isLessThan(2000);
+        assertThat(requests).hasValue(2);
+        assertThat(client.readAll(keys)).extracting(KeyNode::key).isEqualTo(keys);
+        assertThat(requests).hasValue(3);
+        assertThat(client.leaseTtl(children.nodes.getFirst().lease())).isPresent();
+        assertThat(requests).hasValue(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSelectionIsReadAtOneRevisionOrNotAtAll(Kind kind) throws Exception {
+        connect(kind);
+        List<String> keys = names(12_000, i -> "/export/" + i % 3000 + "/" + i);
+        put(keys);
+        long revision = set("/other");
+        Children children = new Children(true) {
+            @Override
+            public void received(long total) {
+                super.received(total);
+                change(() -> set("/export/zz"));
+            }
+        };
+        assertThat(client.listAtOneRevision(List.of(Key.of("/export")), children)).isEqualTo(revision);
+        assertThat(children.values().stream().sorted().toList())
+                .isEqualTo(keys.stream().sorted().toList());
+        assertThat(children.bytes).isLessThan(1_000_000);
+        assertThat(requests).hasValueLessThanOrEqualTo(10);
+        Children compacting = new Children(true) {
+            @Override
+            public void received(long total) {
+                change(() -> {
+                    writer.maintenance().compact(set("/other"));
+                    return true;
+                });
+            }
+        };
+        assertThatThrownBy(() -> client.listAtOneRevision(List.of(Key.of("/export")), compacting))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(refused.error().is(ErrorCode.EVENT_INDEX_CLEARED))
+                                .isTrue());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPageOfLargeValuesIsRequestedAgainWithFewerKeys(Kind kind) throws Exception {
+        connect(kind);
+        Bytes value = Bytes.of(new byte[1_000_000]);
+        for (int i = 0; i < 20; i++) {
+            writer.write(new Write.Set(Key.of("/heavy/" + i), value, Ttl.NONE));
+        }
+        Children children = new Children(true) {
+            @Override
+            public void received(long total) {
+                assertThat(total - bytes).isLessThan(16 << 20);
+                super.received(total);
+            }
+        };
+        client.listAtOneRevision(List.of(Key.of("/heavy")), children);
+        assertThat(children.nodes).hasSize(20);
+    }
+
+    private static void change(Callable<?> change) {
+        try {
+            change.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
         }
     }
 

@@ -67,6 +67,11 @@ class SubtreeListingIT {
                 Told mine = new Told();
                 user.listAll(Key.ROOT, mine);
                 assertThat(mine.names()).containsExactly("/app/", "/app/mine/", "/app/mine/a");
+                user.listAtOneRevision(List.of(Key.of("/app")), mine);
+                assertThat(mine.names()).containsExactly("/app/mine/a");
+                assertThat(user.readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
+                        .extracting(KeyNode::key)
+                        .containsExactly(Key.of("/app/mine/a"));
             }
         }
     }

@@ -134,7 +134,8 @@ class V3ClientIT {
         put(client, "/e3w/empty", mark);
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
-        assertThat(list(client, "/e3w").names()).containsExactlyInAnyOrder("empty/", "full/");
+        assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(KeyNode::isDirectory);
+        assertThat(client.readAll(List.of(Key.of("/e3w/empty")))).singleElement().matches(KeyNode::isDirectory);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
         client.write(new Write.DeleteDirectory(Key.of("/e3w/empty")));

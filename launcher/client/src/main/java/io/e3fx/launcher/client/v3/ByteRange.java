@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -68,6 +69,12 @@ record ByteRange(ByteString from, ByteString end) {
     /** The same from this key on. */
     ByteRange startingAt(ByteString key) {
         return new ByteRange(key, end);
+    }
+
+    /** The part of this range that has the common prefix of two of its keys. */
+    ByteRange around(ByteString first, ByteString second) {
+        int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
+        return and(below(mismatch < 0 ? first : first.substring(0, mismatch))).orElse(this);
     }
 
     /** Whether a range that does not begin earlier overlaps this one, or begins right behind it. */

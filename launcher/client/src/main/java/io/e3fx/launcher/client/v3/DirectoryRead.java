@@ -10,7 +10,6 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -32,9 +31,6 @@ final class DirectoryRead {
     /** Values may be large. */
     private static final int LARGEST_PAGE_OF_VALUES = 200;
 
-    /** A directory with up to this many keys is listed with values, even if the listing does not require them. */
-    private static final int FEW = 100;
-
     /** Reading a key costs etcd about as much CPU time as counting this many. */
     private static final int READ_TO_COUNT_COST = 16;
 
@@ -51,9 +47,8 @@ final class DirectoryRead {
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     /** Keys whose values are yet to be read. */
-    private final List<KeyValue> few = new ArrayList<>();
+    private final List<ByteString> heldBack = new ArrayList<>();
 
-    private boolean areMany;
     private boolean hasValuesInPages;
     private long bytes;
     private int count;
@@ -115,23 +110,18 @@ final class DirectoryRead {
                 next = window.has(next) ? window.end() : next;
                 window = range;
             } else if (!isNarrowed && limit == LARGEST_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
-                window = range.and(ByteRange.below(commonPrefix(from, next))).orElse(range);
+                window = range.around(from, next);
             }
         }
         found(ByteString.EMPTY);
     }
 
-    private static ByteString commonPrefix(ByteString first, ByteString second) {
-        int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
-        return mismatch < 0 ? first : first.substring(0, mismatch);
-    }
-
     /** Reads the values of the keys that were held back, and passes them on. */
     void end() throws EtcdException, InterruptedException {
-        List<RangeRequest.Builder> requests = few.stream()
-                .map(pair -> RangeRequest.newBuilder().setKey(pair.getKey()))
+        List<RangeRequest.Builder> requests = heldBack.stream()
+                .map(key -> RangeRequest.newBuilder().setKey(key))
                 .toList();
-        few.clear();
+        heldBack.clear();
         for (RangeResponse response : reader.readAll(requests)) {
             for (KeyValue pair : response.getKvsList()) {
                 tell(pair);
@@ -183,18 +173,12 @@ final class DirectoryRead {
         count++;
         if (hasValuesInPages) {
             tell(pair);
-        } else if (areMany) {
+        } else if (!listing.wantsValues()) {
             listing.child(Pairs.withoutValue(calls.path(pair.getKey()), pair));
         } else {
-            few.add(pair);
-            if (few.size() > FEW && listing.wantsValues()) {
+            heldBack.add(pair.getKey());
+            if (heldBack.size() >= FIRST_PAGE) {
                 end();
-            } else if (few.size() > FEW) {
-                areMany = true;
-                for (KeyValue one : few) {
-                    listing.child(Pairs.withoutValue(calls.path(one.getKey()), one));
-                }
-                few.clear();
             }
         }
     }

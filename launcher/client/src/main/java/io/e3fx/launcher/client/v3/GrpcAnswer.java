@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
 final class GrpcAnswer<A extends Message> implements AutoCloseable {
 
+    static final String TOO_LARGE = "a response of more than ";
+
     /** The mark of compressed messages, for which we do not ask, and the length. */
     private static final int PREFIX_BYTES = 5;
 
@@ -69,6 +71,10 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         if (length > WatchFragments.FRAGMENT_BYTES && rpc.equals(V3Method.WATCH)) {
             fragments = new WatchFragments(body, length, maxBytes);
             return next();
+        }
+        if (length > maxBytes && rpc.equals(V3Method.RANGE)) {
+            // Another member would send the same.
+            throw new GrpcException(GrpcException.RESOURCE_EXHAUSTED, TOO_LARGE + maxBytes + " bytes");
         }
         if (length < 0 || length > maxBytes) {
             throw new IOException("an answer of more than " + maxBytes + " bytes");

@@ -102,6 +102,19 @@ final class GrpcTransport implements AutoCloseable {
                         limits.maxTargetBytes()));
     }
 
+    /** The same connections for unary calls with a lower limit on the size of a response. */
+    GrpcTransport withMaxReplyBytes(long maxBytes) {
+        return new GrpcTransport(
+                this,
+                new ClientLimits(
+                        limits.connectTimeout(),
+                        limits.answerTimeout(),
+                        limits.idleTimeout(),
+                        Math.min(maxBytes, limits.maxReplyBytes()),
+                        limits.maxEventBytes(),
+                        limits.maxTargetBytes()));
+    }
+
     /** Calls a method that answers with one message. */
     <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {

@@ -5,15 +5,17 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Finds out when keys expire, which their leases tell. Asks for each lease once. Confined to one thread. */
 final class KeyExpirations {
 
+    private static final int MAX_KNOWN = 10_000;
+
     private final V3Calls calls;
-    private final Map<Long, Optional<Duration>> known = new HashMap<>();
+    private final SequencedMap<Long, Optional<Duration>> known = new LinkedHashMap<>();
 
     KeyExpirations(V3Calls calls) {
         this.calls = calls;
@@ -28,6 +30,9 @@ final class KeyExpirations {
         if (left == null) {
             left = ask(lease);
             known.put(lease, left);
+            if (known.size() > MAX_KNOWN) {
+                known.pollFirstEntry();
+            }
         }
         return left;
     }

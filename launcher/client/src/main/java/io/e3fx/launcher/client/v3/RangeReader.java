@@ -13,15 +13,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one. Confined to one
- * thread.
+ * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one, unless it is
+ * {@link #pinned}. Confined to one thread.
  */
 final class RangeReader {
 
     /** The default of etcd's {@code --max-txn-ops}. The API does not report the actual limit. */
     private static final int DEFAULT_MAX_TXN_OPS = 128;
 
+    /** A larger page is dropped unread and requested again with fewer keys. */
+    private static final long MAX_PAGE_BYTES = 16 << 20;
+
+    private static final int PAGE_DIVISOR = 16;
+
     private final V3Calls calls;
+    private boolean isPinned;
     private long revision;
     private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
 
@@ -29,6 +35,18 @@ final class RangeReader {
     RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
         this.revision = revision;
+    }
+
+    /** Stays at the revision of its first response, and fails if that is compacted. */
+    static RangeReader pinned(V3Calls calls) {
+        RangeReader reader = new RangeReader(calls, 0);
+        reader.isPinned = true;
+        return reader;
+    }
+
+    /** The revision of the responses; 0 before the first one. */
+    long revision() {
+        return revision;
     }
 
     /** A request for all keys of a range. */
@@ -39,13 +57,17 @@ final class RangeReader {
     RangeResponse read(RangeRequest.Builder request) throws EtcdException, InterruptedException {
         while (true) {
             try {
-                RangeResponse response = calls.ask(
-                                V3Method.RANGE, request.setRevision(revision).build())
+                RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
+                        .ask(V3Method.RANGE, request.setRevision(revision).build())
                         .value();
                 revision = revision == 0 ? response.getHeader().getRevision() : revision;
                 return response;
             } catch (RefusedException refused) {
-                skipCompaction(refused);
+                if (request.getLimit() > 1 && refused.error().message().startsWith(GrpcAnswer.TOO_LARGE)) {
+                    request.setLimit(Math.ceilDiv(request.getLimit(), PAGE_DIVISOR));
+                } else {
+                    skipCompaction(refused);
+                }
             }
         }
     }
@@ -85,7 +107,7 @@ final class RangeReader {
 
     /** Moves to the current revision after a compaction, and rethrows any other error. */
     private void skipCompaction(RefusedException refused) throws RefusedException {
-        if (revision == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+        if (isPinned || revision == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
             throw refused;
         }
         revision = 0;

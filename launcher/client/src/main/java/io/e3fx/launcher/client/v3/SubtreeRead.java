@@ -1,15 +1,19 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,52 +30,90 @@ final class SubtreeRead {
     /** A page is about as large as this; one of very large values has one of them at least. */
     private static final int PAGE_BYTES = 1 << 20;
 
+    /** With more pages to go, a window saves more than its extra request costs; see {@link DirectoryRead}. */
+    private static final int MANY_PAGES = 4;
+
+    /** The values so far may be much smaller than the next ones. */
+    private static final int MAX_PAGE_GROWTH = 8;
+
     private final V3Calls calls;
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
+    private final boolean wantsDirectories;
 
     /** Keys that may be directories, too: the keys so far do not tell. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private ByteString previous = ByteString.EMPTY;
     private long bytes;
-    private boolean isEmpty = true;
+    private boolean isEmpty;
 
-    SubtreeRead(V3Calls calls, Listing listing) {
+    /** Without {@code wantsDirectories}, only empty directories are handed over. */
+    SubtreeRead(V3Calls calls, RangeReader reader, Listing listing, boolean wantsDirectories) {
         this.calls = calls;
-        this.reader = new RangeReader(calls, 0);
+        this.reader = reader;
         this.leases = new KeyExpirations(calls);
         this.listing = listing;
+        this.wantsDirectories = wantsDirectories;
     }
 
-    /** Whether nothing was found. */
-    boolean isEmpty() {
-        return isEmpty;
+    /** Reads the readable keys below a directory, and returns whether there are any. */
+    boolean readBelow(Key directory) throws EtcdException, InterruptedException {
+        ByteString prefix = Pairs.bytes(directory.prefix());
+        isEmpty = true;
+        for (ByteRange range : calls.readableOf(ByteRange.below(prefix))) {
+            read(range, prefix.size());
+        }
+        return !isEmpty;
     }
 
-    /**
-     * Reads the keys of a range.
-     *
-     * @param depth how many bytes the name of the directory has that all of them are in
-     */
-    void read(ByteRange range, int depth) throws EtcdException, InterruptedException {
+    /** Reads a key, or a directory with its own key and all below it. */
+    void readWhole(Key path) throws EtcdException, InterruptedException {
+        ByteString key = Pairs.bytes(path.bytes());
+        boolean isReadable = !path.isRoot() && !calls.readableOf(ByteRange.only(key)).isEmpty();
+        List<KeyValue> own =
+                isReadable ? reader.read(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
+        boolean isDirectory = !path.isOwn() && readBelow(path);
+        if (!own.isEmpty() && !(isDirectory && Pairs.isDirectory(own.getFirst()))) {
+            tell(isDirectory ? path.own() : path, own.getFirst());
+        } else if (!isDirectory && !path.isRoot()) {
+            Endpoint endpoint = calls.rotation().endpoints().getFirst();
+            throw !isReadable && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()
+                    ? GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, reader.revision(), endpoint)
+                    : GrpcErrors.notFound(path, reader.revision(), endpoint);
+        }
+    }
+
+    /** All keys of the range are in a directory whose prefix has {@code depth} bytes. */
+    private void read(ByteRange range, int depth) throws EtcdException, InterruptedException {
         ByteString next = range.from();
+        ByteRange window = range;
         long limit = FIRST_PAGE;
-        boolean hasMore = true;
-        while (hasMore) {
-            RangeResponse page = reader.read(RangeReader.request(range.startingAt(next))
+        while (range.has(next)) {
+            RangeResponse page = reader.read(RangeReader.request(window.startingAt(next))
                     .setKeysOnly(!listing.wantsValues())
                     .setLimit(limit));
             bytes += page.getSerializedSize();
             listing.received(bytes);
+            ByteString from = next;
             for (KeyValue pair : page.getKvsList()) {
                 take(pair, depth);
                 next = ByteRange.after(pair.getKey());
             }
-            hasMore = page.getMore();
-            limit = limit * PAGE_BYTES / Math.max(1, page.getSerializedSize());
-            limit = Math.clamp(limit, 1, LARGEST_PAGE);
+            if (page.getMore()) {
+                long count = page.getKvsCount();
+                long fitting = count * PAGE_BYTES / page.getSerializedSize();
+                limit = Math.clamp(fitting, 1, Math.min(count * MAX_PAGE_GROWTH, LARGEST_PAGE));
+                if (window.equals(range) && limit <= count * 2 && page.getCount() > MANY_PAGES * limit) {
+                    window = range.around(from, next);
+                }
+            } else if (window.end().equals(range.end())) {
+                break;
+            } else {
+                next = window.end();
+                window = range;
+            }
         }
         settle(ByteString.EMPTY);
     }
@@ -99,7 +141,9 @@ final class SubtreeRead {
 
     private void directory(ByteString name) throws EtcdException, InterruptedException {
         Key path = calls.path(name);
-        listing.child(Pairs.directory(path, 0));
+        if (wantsDirectories) {
+            listing.child(Pairs.directory(path, 0));
+        }
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             KeyValue own = undecided.pop();
             if (!Pairs.isDirectory(own)) {

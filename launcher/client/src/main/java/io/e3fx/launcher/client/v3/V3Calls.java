@@ -55,6 +55,19 @@ final class V3Calls {
         this.readableKeys = readableKeys;
     }
 
+    private V3Calls(V3Calls origin, GrpcTransport transport) {
+        this.transport = transport;
+        this.options = origin.options;
+        this.rotation = origin.rotation;
+        this.login = origin.login;
+        this.readableKeys = origin.readableKeys;
+    }
+
+    /** The same for range requests whose response may be too large to receive. */
+    V3Calls withMaxReplyBytes(long maxBytes) {
+        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes));
+    }
+
     /** The same for one member. */
     V3Calls via(Endpoint endpoint) {
         return new V3Calls(List.of(endpoint), options, transport, login, readableKeys);

@@ -38,6 +38,7 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -130,7 +131,10 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         boolean isMarked = own.isPresent() && Pairs.isDirectory(own.get());
         if (isRoot || isMarked || level.count() > 0) {
             if (own.isPresent() && !isMarked) {
-                listing.child(key(path.own(), own.get()));
+                listing.child(
+                        listing.wantsValues()
+                                ? key(path.own(), own.get())
+                                : Pairs.key(path.own(), own.get(), Optional.empty()));
             }
             return reply.map(_ -> Pairs.directory(path, 0));
         }
@@ -147,13 +151,45 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     @Override
     public boolean listAll(Key directory, Listing listing) throws EtcdException, InterruptedException {
-        ByteString prefix = Pairs.bytes(directory.prefix());
         listing.begin();
-        SubtreeRead read = new SubtreeRead(calls, listing);
-        for (ByteRange range : calls.readableOf(ByteRange.below(prefix))) {
-            read.read(range, prefix.size());
+        return new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readBelow(directory);
+    }
+
+    @Override
+    public long listAtOneRevision(List<Key> selection, Listing listing) throws EtcdException, InterruptedException {
+        listing.begin();
+        RangeReader reader = RangeReader.pinned(calls);
+        SubtreeRead read = new SubtreeRead(calls, reader, listing, false);
+        for (Key path : selection) {
+            read.readWhole(path);
         }
-        return !read.isEmpty();
+        return reader.revision();
+    }
+
+    @Override
+    public List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+        List<Key> readable = new ArrayList<>();
+        for (Key key : keys) {
+            if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
+                readable.add(key);
+            }
+        }
+        List<RangeResponse> responses = new RangeReader(calls, 0)
+                .readAll(readable.stream()
+                        .map(key -> RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())))
+                        .toList());
+        List<KeyNode> nodes = new ArrayList<>();
+        for (int i = 0; i < responses.size(); i++) {
+            for (KeyValue pair : responses.get(i).getKvsList()) {
+                nodes.add(Pairs.key(readable.get(i), pair, Optional.empty()));
+            }
+        }
+        return nodes;
+    }
+
+    @Override
+    public Optional<Duration> leaseTtl(long lease) throws EtcdException, InterruptedException {
+        return new KeyExpirations(calls).left(lease);
     }
 
     private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {

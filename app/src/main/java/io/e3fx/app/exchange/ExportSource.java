@@ -1,0 +1,149 @@
+package io.e3fx.app.exchange;
+
+import io.e3fx.app.exchange.FileContents.Naming;
+import io.e3fx.app.session.LostBytes;
+import io.e3fx.app.session.SelectionReader;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * The keys of an export, read from the cluster once for all formats. Files list the keys of a directory first, then its
+ * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread fills
+ * it; after that any thread may read.
+ */
+final class ExportSource implements SelectionReader.Sink, AutoCloseable {
+
+    /** Added to the rank of a directory's own key, which comes after its other keys. */
+    private static final long OWN_RANK = 1L << Integer.SIZE;
+
+    private final List<Key> selection;
+    private final char separator;
+    private final boolean arrivesInKeyOrder;
+    private final IntConsumer progress;
+    private final Spool spool = new Spool();
+    private final BitSet discarded = new BitSet(0);
+    private Losses.Collector losses = new Losses.Collector();
+    private Losses markedLosses = Losses.NONE;
+    private int markedCount;
+    private int count;
+    private int selected;
+    private boolean isOneKey;
+    private boolean haveLeadingSeparator = true;
+
+    /**
+     * An empty source.
+     *
+     * @param selection keys and directories in the order in which they are read; none is in another
+     * @param arrivesInKeyOrder false if the keys already arrive in the order of a file
+     * @param progress receives the number of keys so far
+     */
+    ExportSource(List<Key> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
+        this.selection = selection;
+        this.separator = separator;
+        this.arrivesInKeyOrder = arrivesInKeyOrder;
+        this.progress = progress;
+    }
+
+    @Override
+    public void key(KeyNode node) {
+        Key key = node.key();
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        if (LostBytes.areIn(value)) {
+            losses.add(Loss.DAMAGED, key.toString());
+        }
+        if (node.expires() && node.remainingTtl().isEmpty()) {
+            losses.add(Loss.TIME, key.toString());
+        }
+        isOneKey = key.equals(selection.getFirst());
+        haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
+        spool.add(
+                arrivesInKeyOrder ? order(key) : Bytes.EMPTY,
+                count + (key.isOwn() ? OWN_RANK : 0),
+                new FileEntry(key.bytes(), value, node.remainingTtl()));
+        progress.accept(++count);
+    }
+
+    /** Inverted bytes sort siblings in reverse, and still sort a directory before its subdirectories. */
+    private Bytes order(Key key) {
+        while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
+            selected++;
+        }
+        byte[] prefix = key.parent().prefix().toArray();
+        ByteBuffer order = ByteBuffer.allocate(Integer.BYTES + prefix.length).putInt(selected);
+        for (byte b : prefix) {
+            order.put((byte) ~b);
+        }
+        return Bytes.of(order.array());
+    }
+
+    @Override
+    public void directory(KeyNode node, boolean isEmpty) {
+        if (isEmpty || node.expires()) {
+            losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TIME, node.key().toString());
+        }
+    }
+
+    @Override
+    public void mark() {
+        markedCount = count;
+        markedLosses = losses.losses();
+    }
+
+    @Override
+    public void reset() {
+        discarded.set(markedCount, count);
+        losses = new Losses.Collector(markedLosses);
+    }
+
+    /** What no format can represent. */
+    Losses losses() {
+        return losses.losses();
+    }
+
+    /**
+     * Passes on the entries in the order of a file.
+     *
+     * @param unnamed receives the keys that have no name in the exported directory
+     */
+    void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
+        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix();
+        for (Spool.Item item : spool) {
+            Bytes key = item.entry().name();
+            if (discarded.get((int) item.rank())) {
+                continue;
+            }
+            if (key.startsWith(prefix)) {
+                named.accept(item.entry().called(key.slice(prefix.size(), key.size())));
+            } else {
+                unnamed.accept(key);
+            }
+        }
+    }
+
+    /** In the root, the leading separator is dropped only if all keys have it. */
+    private Bytes prefix() {
+        Key directory = selection.size() == 1 && !isOneKey ? selection.getFirst() : commonDirectory();
+        return directory.isRoot() && haveLeadingSeparator ? Bytes.of(String.valueOf(separator)) : directory.prefix();
+    }
+
+    private Key commonDirectory() {
+        Key directory = selection.getFirst().parent();
+        for (Key key : selection) {
+            while (!key.isAtOrBelow(directory)) {
+                directory = directory.parent();
+            }
+        }
+        return directory;
+    }
+
+    @Override
+    public void close() {
+        spool.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.e3fx.app.keys;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * When leases expire, which neither a v3 listing nor a watch reports. Reads each lease once, and again when it should have
+ * expired, because it may be kept alive. A token bucket bounds the request rate however fast leases change. Confined to the
+ * FX thread.
+ */
+public final class LeaseExpirations {
+
+    static final int MAX_BURST = 200;
+    static final int READS_PER_TICK = 10;
+
+    private static final int MAX_IN_FLIGHT = 4;
+    private static final int MAX_CACHED = 5_000;
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** The expiration is absent if the user may not read the lease, or the request failed. */
+    private record Known(Optional<Instant> expiration, Instant nextRead) {}
+
+    private final KeyAccess access;
+    private final Background background;
+    private final Runnable changed;
+    private final SequencedMap<Long, Known> known = new LinkedHashMap<>();
+    private final Set<Long> inFlight = new HashSet<>();
+    private Instant now = Instant.EPOCH;
+    private int tokens = MAX_BURST;
+
+    /**
+     * Knows no lease yet.
+     *
+     * @param changed called after each response; may call {@link #load} for more
+     */
+    public LeaseExpirations(KeyAccess access, Background background, Runnable changed) {
+        this.access = access;
+        this.background = background;
+        this.changed = changed;
+    }
+
+    /** When the lease expires, if that is known. */
+    public Optional<Instant> of(long lease) {
+        return Optional.ofNullable(known.get(lease)).flatMap(Known::expiration);
+    }
+
+    /** Whether {@link #load} would read this lease, which is 0 for none. */
+    boolean isDue(long lease) {
+        Known last = known.get(lease);
+        return lease != 0 && tokens > 0 && !inFlight.contains(lease) && (last == null || !now.isBefore(last.nextRead()));
+    }
+
+    /** Starts to read the first few of these leases that are due. */
+    public void load(List<Long> leases) {
+        for (long lease : leases) {
+            if (inFlight.size() < MAX_IN_FLIGHT && isDue(lease)) {
+                tokens--;
+                inFlight.add(lease);
+                var _ = background.runInterruptibly(() -> access.leaseExpiration(lease), result -> loaded(lease, result));
+            }
+        }
+    }
+
+    private void loaded(long lease, Result<Optional<Instant>> result) {
+        inFlight.remove(lease);
+        switch (result) {
+            case Result.Done<Optional<Instant>>(Optional<Instant> end) -> put(lease, end);
+            case Result.Failed<Optional<Instant>> _ -> store(lease, new Known(of(lease), now.plus(RETRY)));
+        }
+        changed.run();
+    }
+
+    void put(long lease, Optional<Instant> expiration) {
+        store(lease, new Known(expiration, expiration.orElse(Instant.MAX)));
+    }
+
+    private void store(long lease, Known next) {
+        known.putLast(lease, next);
+        if (known.size() > MAX_CACHED) {
+            known.pollFirstEntry();
+        }
+    }
+
+    /** To be called about once a second. */
+    public void tick(Instant time) {
+        now = time;
+        tokens = Math.min(MAX_BURST, tokens + READS_PER_TICK);
+    }
+
+    /** Has all leases read again, and keeps their expirations until then. */
+    void invalidateAll() {
+        known.replaceAll((_, last) -> new Known(last.expiration(), Instant.MIN));
+    }
+}

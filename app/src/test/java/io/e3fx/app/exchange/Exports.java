@@ -1,0 +1,33 @@
+package io.e3fx.app.exchange;
+
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Exports of given entries. */
+final class Exports {
+
+    private static final Key DIRECTORY = Key.of("/d");
+
+    private Exports() {}
+
+    /** The entries are the keys of one directory, in any order. */
+    static Export of(List<FileEntry> entries, FileFormat format) {
+        try (ExportSource source = new ExportSource(List.of(DIRECTORY), '/', true, _ -> {})) {
+            for (FileEntry entry : entries) {
+                Key key = Key.of(DIRECTORY.prefix().concat(entry.name()), '/');
+                source.key(new KeyNode(
+                        key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), List.of(), 1, 1));
+            }
+            return FormatFitting.fit(source, format, '/');
+        }
+    }
+
+    static FileContents contents(Export export) {
+        List<FileEntry> entries = new ArrayList<>();
+        export.entries().forEach(item -> entries.add(item.entry()));
+        return new FileContents(entries, export.losses());
+    }
+}

@@ -1,0 +1,229 @@
+package io.e3fx.app.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Write;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The requests that visible rows cost. */
+class RowPreviewsTest {
+
+    private static final int SCREEN = 40;
+    private static final long LISTED = 5;
+    private static final long TTL_SECONDS = 60;
+
+    private final List<List<Key>> valueRequests = new ArrayList<>();
+    private final List<Long> ttlRequests = new ArrayList<>();
+    private final Queue<Runnable> responses = new ArrayDeque<>();
+    private final Queue<Runnable> paused = new ArrayDeque<>();
+    private final List<Key> directories = new ArrayList<>();
+    private final RowPreviews previews = new RowPreviews(
+            new Cluster(),
+            new Background(responses::add, new FxMailbox(Runnable::run)),
+            paused::add,
+            entry -> directories.add(entry.key()));
+    private Function<Key, KeyNode> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
+    private List<TreeEntry> rows = List.of();
+    private Instant now = Instant.EPOCH;
+    private boolean isDown;
+
+    @BeforeEach
+    void addViewport() {
+        previews.add(new RowPreviews.Viewport(() -> rows.stream(), this::shown));
+    }
+
+    @Test
+    void aScreenfulCostsThreeRequestsAndOnePerLeaseOnce() {
+        show(listed(0, i -> i % 3));
+        settle();
+        assertThat(shown()).allMatch(row -> row.glance().equals("of " + row.key()));
+        assertThat(shown()).allMatch(row -> row.expiration().isPresent() == (row.lease() != 0));
+        tick();
+        show(listed(0, i -> i % 3));
+        settle();
+        assertThat(valueRequests).extracting(List::size).containsExactly(16, 16, 8);
+        assertThat(ttlRequests).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void rowsThatScrollByAreNotLoaded() {
+        show(listed(0, _ -> 0));
+        paused.remove().run();
+        for (int first = 100; first <= 1_000_000; first *= 10) {
+            show(listed(first, _ -> 0));
+        }
+        assertThat(responses).as("requests in flight").hasSize(1);
+        assertThat(paused).hasSize(1);
+        settle();
+        assertThat(valueRequests.subList(1, valueRequests.size()).stream().flatMap(List::stream))
+                .containsExactlyElementsOf(rows.stream().map(TreeEntry::key).toList());
+    }
+
+    @Test
+    void largeValuesAreReadOneAtATime() {
+        String large = "x".repeat(1_500_000);
+        stored = key -> node(key, Optional.of(large), LISTED, 0);
+        show(listed(0, _ -> 0).subList(0, RowPreviews.MAX_KEYS_PER_REQUEST + 2));
+        settle();
+        assertThat(valueRequests).extracting(List::size).containsExactly(RowPreviews.MAX_KEYS_PER_REQUEST, 1, 1);
+    }
+
+    @Test
+    void aLateResponseDoesNotReplaceAnEvent() {
+        Key key = Key.of("/0");
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        show(List.of(TreeEntry.of(node(key, Optional.of("new"), LISTED + 1, 0))));
+        settle();
+        assertThat(shown()).extracting(TreeEntry::glance).containsExactly("new");
+        show(List.of(TreeEntry.of(node(key, Optional.empty(), LISTED + 1, 0))));
+        settle();
+        assertThat(shown()).as("the value of another revision").extracting(TreeEntry::glance).containsExactly("");
+        assertThat(valueRequests).hasSize(2);
+    }
+
+    @Test
+    void leasedPutsCostABoundedRate() {
+        int seconds = 30;
+        for (int put = 1; put <= 100 * seconds; put++) {
+            show(List.of(TreeEntry.of(node(Key.of("/a"), Optional.of("v"), put, put))));
+            settle();
+            if (put % 100 == 0) {
+                tick();
+            }
+        }
+        assertThat(valueRequests).isEmpty();
+        assertThat(ttlRequests)
+                .hasSizeLessThanOrEqualTo(LeaseExpirations.MAX_BURST + seconds * LeaseExpirations.READS_PER_TICK);
+        assertThat(shown().getFirst().expiration()).isPresent();
+    }
+
+    @Test
+    void aLeaseThatIsKeptAliveIsReadAgainWhileItIsVisible() {
+        show(listed(0, _ -> 7));
+        settle();
+        for (int i = 0; i < TTL_SECONDS; i++) {
+            tick();
+        }
+        assertThat(shown()).allMatch(row -> row.expiration().equals(Optional.of(now.plusSeconds(TTL_SECONDS))));
+        show(List.of());
+        now = now.plusSeconds(TTL_SECONDS);
+        tick();
+        assertThat(ttlRequests).containsExactly(7L, 7L);
+    }
+
+    @Test
+    void failedRequestsAreRetriedAfterAWhile() {
+        isDown = true;
+        show(listed(0, _ -> 7));
+        settle();
+        tick();
+        assertThat(valueRequests).hasSize(1);
+        assertThat(ttlRequests).hasSize(1);
+        isDown = false;
+        for (int i = 0; i < 4; i++) {
+            tick();
+        }
+        assertThat(shown()).noneMatch(row -> row.glance().isEmpty() || row.hasUnknownTtl());
+    }
+
+    @Test
+    void aRefreshDropsAResponseInFlight() {
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        previews.invalidateAll();
+        settle();
+        assertThat(valueRequests).hasSize(2);
+    }
+
+    @Test
+    void aKeyThatStandsForADirectoryIsReported() {
+        stored = key ->
+                new KeyNode(key, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), LISTED, 0);
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        responses.remove().run();
+        assertThat(directories).contains(Key.of("/0"));
+    }
+
+    private static List<TreeEntry> listed(int first, IntToLongFunction lease) {
+        return IntStream.range(first, first + SCREEN)
+                .mapToObj(i -> TreeEntry.of(node(Key.of("/" + i), Optional.empty(), LISTED, lease.applyAsLong(i))))
+                .toList();
+    }
+
+    private static KeyNode node(Key key, Optional<String> value, long revision, long lease) {
+        return new KeyNode(
+                key, value.map(Bytes::of), false, Optional.empty(), Optional.empty(), List.of(), revision, 1, lease, 1);
+    }
+
+    private void show(List<TreeEntry> entries) {
+        rows = entries;
+        shown();
+    }
+
+    private List<TreeEntry> shown() {
+        return rows.stream().map(previews::complete).toList();
+    }
+
+    private void tick() {
+        now = now.plusSeconds(1);
+        previews.tick(now);
+        settle();
+    }
+
+    private void settle() {
+        while (!responses.isEmpty() || !paused.isEmpty()) {
+            (responses.isEmpty() ? paused : responses).remove().run();
+        }
+    }
+
+    private final class Cluster implements KeyAccess {
+        @Override
+        public Result<List<KeyNode>> readAll(List<Key> keys) {
+            valueRequests.add(keys);
+            return result(keys.stream().map(stored).toList());
+        }
+
+        @Override
+        public Result<Optional<Instant>> leaseExpiration(long lease) {
+            ttlRequests.add(lease);
+            return result(Optional.of(now.plusSeconds(TTL_SECONDS)));
+        }
+
+        private <T> Result<T> result(T value) {
+            return isDown ? new Result.Failed<>(new Problem.Unreachable("down")) : new Result.Done<>(value);
+        }
+
+        @Override
+        public ReadResult list(Key directory, Listing listing) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public WriteResult write(Write write) {
+            throw new AssertionError();
+        }
+    }
+}

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -34,6 +35,7 @@ public final class CuttableProxy implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 1 << 16;
     private static final Pattern END_STREAM = Pattern.compile("(?s)\\x00{4}\\x01.{4}\\z");
+    private static final byte[] HTTP2_METHOD = {'P', 'R', 'I'};
 
     private final ServerSocket front;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -45,6 +47,7 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile boolean isCut;
     private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
     private volatile Function<String, Fate> fates = _ -> Fate.FORWARD;
+    private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
 
     /** A cable that ends nowhere yet. */
@@ -91,6 +94,11 @@ public final class CuttableProxy implements AutoCloseable {
                 // The member has closed the connection, so the request is lost.
             }
         }
+    }
+
+    /** Closes new connections that do not start with the HTTP/2 preface, as a port that serves only gRPC does. */
+    void acceptOnlyHttp2() {
+        isHttp2Only = true;
     }
 
     /** Discards all further bytes of the open connections without closing them, as a firewall does. */
@@ -151,6 +159,13 @@ public final class CuttableProxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
+            if (isHttp2Only && !isResponse) {
+                byte[] method = in.readNBytes(HTTP2_METHOD.length);
+                if (!Arrays.equals(method, HTTP2_METHOD)) {
+                    return;
+                }
+                out.write(method);
+            }
             for (int count = in.read(buffer); count >= 0 && !isCut; count = in.read(buffer)) {
                 if (isResponse && dropsResponse.getAsBoolean()) {
                     return;

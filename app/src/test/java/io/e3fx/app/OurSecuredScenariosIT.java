@@ -1,6 +1,10 @@
 package io.e3fx.app;
 
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,5 +33,15 @@ class OurSecuredScenariosIT extends SecuredScenarios {
         Driver.curl("-XPUT", url() + "/v2/keys/team/greeting", "-d", "value=hello");
         Driver.curl("-XPUT", url() + "/v2/keys/other/secret", "-d", "value=hidden");
         limitAUserOf(ApiVersion.V2);
+    }
+
+    @Test
+    void aWrongPasswordOfTheV2ApiIsAskedFor() throws Exception {
+        start(Optional.empty());
+        Driver.curl("-XPUT", url() + "/v2/auth/users/root", "-d", "{\"user\":\"root\",\"password\":\"s3cret\"}");
+        Driver.curl("-XPUT", url() + "/v2/auth/enable");
+        signInWhenPrompted(
+                ClusterAccess.of(Endpoint.parseList(url())).as(new Credentials("root", "wrong"), Accounts.UNKNOWN),
+                "Access denied");
     }
 }

@@ -7,10 +7,15 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,17 +152,64 @@ abstract class SecuredScenarios {
         ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url()))
                 .with(ApiVersion.V3)
                 .as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
+        signInWhenPrompted(access, "Not signed in");
+        driver.await("its keys", () -> driver.isInTree("/team"));
+    }
+
+    /** Dismisses the prompt, which must not open again by itself, and signs in from the banner. */
+    final void signInWhenPrompted(ClusterAccess access, String banner) {
         driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("the banner", () -> driver.showsPartly("Not signed in"));
+        driver.await("the banner", () -> driver.showsPartly(banner));
         assertThat(driver.showsPartly("Connection lost")).isFalse();
 
+        driver.await("the prompt", () -> driver.hasFocus("#accounts-password"));
+        driver.press(KeyCode.ESCAPE);
+        driver.await("it is closed", () -> driver.count("#accounts-password") == 0);
         driver.click("Sign in…");
         driver.await("the dialog", () -> driver.hasFocus("#accounts-password"));
+        assertThat(driver.count("#accounts-password")).isEqualTo(1);
         driver.type("s3cret");
         driver.click("#dialog-action");
 
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
-        driver.await("its keys", () -> driver.isInTree("/team"));
+    }
+
+    @Test
+    void changesAreDisabledWhereTheRolesGrantNoWritePermission() throws Exception {
+        startWithUserTeam();
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url())).with(ApiVersion.V3);
+        grantOther(Permission.Access.READ);
+        driver.robot()
+                .interact(() ->
+                        wiring.window().openRemote(access.as(new Credentials("team", "s3cret"), Accounts.UNKNOWN)));
+        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+
+        driver.reveal("/other/secret");
+        driver.await("the value", () -> driver.value().equals("hidden"));
+        driver.await("the reason", () -> driver.showsPartly("No write permission for /other/secret"));
+        assertThat(List.of("#edit", "#delete", "#ttl-set")).noneMatch(driver::isUsable);
+        for (AppCommand command : List.of(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.DELETE, AppCommand.TTL)) {
+            driver.robot().interact(() -> driver.workspace().run(command));
+            assertThat(driver.count("#dialog-action")).isZero();
+        }
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.reveal("/team/greeting");
+        driver.await("its own key", () -> driver.isUsable("#edit") && driver.isUsable("#ttl-set"));
+
+        driver.reveal("/other/secret");
+        grantOther(Permission.Access.READ_WRITE);
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.REFRESH));
+        edit("mine");
+        driver.await("saved", () -> driver.value().equals("mine") && driver.isUsable("#edit"));
+    }
+
+    private void grantOther(Permission.Access access) throws Exception {
+        ClientOptions root = ClientOptions.defaults().withCredentials(new Credentials("root", "s3cret"));
+        try (V3Client client = new V3Client(Endpoint.parseList(url()), root)) {
+            client.accounts()
+                    .apply(new AccountChange.Allow(
+                            "team", new Permission(new Permission.Keys.Prefix(Bytes.of("/other/")), access)));
+        }
     }
 
     private void startWithUserTeam() throws Exception {

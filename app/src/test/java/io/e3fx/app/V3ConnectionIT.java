@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +19,9 @@ import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
@@ -29,8 +30,11 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.WatchStream;
+import io.e3fx.launcher.client.WritableKeys;
+import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
@@ -44,6 +48,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +148,118 @@ class V3ConnectionIT {
     }
 
     @Test
+    void aPortThatServesOnlyGrpcPassesTheCheckAndIsFollowed() throws Exception {
+        start();
+        CuttableProxy proxy = closeLater(new CuttableProxy());
+        proxy.connect(member.port());
+        proxy.acceptOnlyHttp2();
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+
+        assertPassesTheCheck(access);
+        open(access).start();
+        next(WatchUpdate.Live.class);
+        etcdctl("put /b 2");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b"));
+    }
+
+    @Test
+    void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
+        start();
+        String url = "http://127.0.0.1:" + FreePorts.next();
+        String peer = "http://127.0.0.1:" + FreePorts.next();
+        String added = Etcdctl.run(
+                List.of(etcdctlFlags.getFirst(), "member", "add", "two", "--learner", "--peer-urls=" + peer));
+        Process learner = new ProcessBuilder(
+                        "etcd",
+                        "--name=two",
+                        "--data-dir=" + folder.resolve("learner"),
+                        "--listen-client-urls=" + url,
+                        "--advertise-client-urls=" + url,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster-state=existing",
+                        "--initial-cluster=" + added.replaceAll("(?s).*_CLUSTER=\"([^\"]+)\".*", "$1"))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("learner.log").toFile())
+                .start();
+        closeLater(() -> learner.destroyForcibly().waitFor());
+        var _ = Etcdctl.run(List.of("--endpoints=" + url, "get", "x", "--consistency=s"));
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(url + "," + member.url())).with(ApiVersion.V3);
+
+        assertPassesTheCheck(access);
+        Session session = open(access);
+        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE))).isInstanceOf(WriteResult.Done.class);
+        session.start();
+        assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(Endpoint.parse(member.url()));
+    }
+
+    @Test
+    void aResumedWatchIsLiveOnlyAfterTheMissedChanges() throws Exception {
+        CuttableProxy proxy = watchThroughProxy();
+        proxy.cut();
+        next(WatchUpdate.Stale.class);
+        etcdctl("put /a/missed 1", "put /elsewhere 1");
+        proxy.mend();
+
+        next(WatchUpdate.CatchingUp.class);
+        List<String> changed = new ArrayList<>();
+        WatchUpdate update = updates.take();
+        for (; update instanceof WatchUpdate.Changed(var event); update = updates.take()) {
+            changed.add(event.node().key().toString());
+        }
+        assertThat(changed).endsWith("/a/missed");
+        assertThat(update).isEqualTo(new WatchUpdate.Live(Endpoint.parse(proxy.url()), 4));
+    }
+
+    @Test
+    void aResumedWatchWithNothingToDeliverBecomesLive() throws Exception {
+        CuttableProxy proxy = watchThroughProxy();
+        proxy.cut();
+        next(WatchUpdate.Stale.class);
+        etcdctl("put /elsewhere 1");
+        proxy.mend();
+
+        next(WatchUpdate.CatchingUp.class);
+        assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(3);
+    }
+
+    /** Watches {@code /a} from revision 2 on, with no other way to the member. */
+    private CuttableProxy watchThroughProxy() throws Exception {
+        CuttableProxy proxy = closeLater(new CuttableProxy());
+        member = closeLater(OneMember.ofEtcd(folder, proxy.port())).awaitServing();
+        etcdctlFlags.add("--endpoints=" + member.url());
+        proxy.connect(member.port());
+        etcdctl("put /a/k v");
+        Session session = open(ClusterAccess.of(Endpoint.parseList(proxy.url()))
+                .with(ApiVersion.V3)
+                .startingAt(Key.of("/a")));
+        assertThat(session.keys().read(Key.of("/a"))).isInstanceOf(ReadResult.Found.class);
+        session.start();
+        next(WatchUpdate.Live.class);
+        return proxy;
+    }
+
+    @Test
+    void theWritableKeysAreThoseOfTheRolesEvenIfAllKeysAreReadable() throws Exception {
+        Session session = openAs("p");
+        etcdctl(
+                ROOT + "role grant-permission r --from-key read ",
+                ROOT + "role grant-permission r --prefix write /b/c/",
+                ROOT + "role grant-permission r readwrite /a/k");
+
+        WritableKeys writable = session.accounts().orElseThrow().writableKeys();
+
+        assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
+        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
+        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(Key::of)).allMatch(writable::containsAnyIn);
+        assertThat(Stream.of("/c", "/a/k").map(Key::of)).noneMatch(writable::containsAnyIn);
+
+        etcdctl(ROOT + "auth disable");
+        assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
+    }
+
+    @Test
     void aCertificateUserSeesWhatItsRoleGrants() throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
         member = closeLater(OneMember.ofEtcdWithoutV2(folder, files)).awaitServing();
@@ -166,6 +283,7 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         assertThat(keys(session)).containsExactly("/a/k");
+        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(Key.ROOT)).isFalse();
     }
 
     @Test
@@ -314,13 +432,9 @@ class V3ConnectionIT {
 
     private void etcdctl(String... lines) throws IOException, InterruptedException {
         for (String line : lines) {
-            ProcessBuilder builder = new ProcessBuilder("etcdctl", "--dial-timeout=30s", "--command-timeout=30s");
-            builder.command().addAll(etcdctlFlags);
-            builder.command().addAll(List.of(line.split(" ")));
-            builder.environment().put("ETCDCTL_API", "3");
-            Process process = builder.redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            assertThat(process.waitFor()).as("%s: %s", line, output).isZero();
+            List<String> arguments = new ArrayList<>(etcdctlFlags);
+            arguments.addAll(List.of(line.split(" ", -1)));
+            var _ = Etcdctl.run(arguments);
         }
     }
 

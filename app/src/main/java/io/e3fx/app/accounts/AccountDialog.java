@@ -157,10 +157,13 @@ final class AccountDialog extends RequestDialog {
                                         AccountsView.words(one, page.context().texts()))
                                 .orElse(""));
             case SIGN_IN ->
-                page.text(
-                        page.cluster().statusProperty().get().needsLogin()
-                                ? "problem.login"
-                                : "accounts.SIGN_IN.sentence");
+                page.text(page.cluster()
+                        .statusProperty()
+                        .get()
+                        .problem()
+                        .filter(Problem::mayNeedLogin)
+                        .map(problem -> problem.needsLogin() ? "problem.login" : "stale.denied.why")
+                        .orElse("accounts.SIGN_IN.sentence"));
             case DISABLE, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
             case ADD_USER, SET_ROLES, ADD_ROLE, ALLOW -> "";
         };

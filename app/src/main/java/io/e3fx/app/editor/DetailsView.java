@@ -66,6 +66,11 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
                         _ -> mailbox.post(() -> show(model.stateProperty().get().shown()))));
     }
 
+    /** Disables the controls that change the TTL. */
+    public void setTtlDenied(boolean isDenied) {
+        ttl.setDenied(isDenied);
+    }
+
     @Override
     public void close() {
         subscriptions.close();

@@ -140,6 +140,9 @@ public sealed interface EditState {
         /** The key was read. */
         record Read(KeyNode node) implements Input {}
 
+        /** The key of a restored draft was read. Its base may be from before a rollback, so indexes are not compared. */
+        record Reread(KeyNode node) implements Input {}
+
         /** The key was read and is not there. */
         record NotThere(Key key) implements Input {}
 

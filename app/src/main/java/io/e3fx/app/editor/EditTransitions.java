@@ -34,6 +34,10 @@ final class EditTransitions {
             case Input.Chosen chosen ->
                 chosen.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
             case Input.Read read -> read(state, read.node());
+            case Input.Reread(KeyNode node) ->
+                state instanceof Editing editing && isAbout(state, node.key())
+                        ? withTheirs(editing.base(), editing.draft(), node, editing.note())
+                        : read(state, node);
             case Input.NotThere notThere -> isAbout(state, notThere.key()) ? notThere(state, notThere.key()) : state;
             case Input.NotRead notRead -> isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
             case Input.Begin _ -> begin(state);

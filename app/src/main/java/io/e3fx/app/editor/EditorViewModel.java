@@ -47,6 +47,13 @@ public final class EditorViewModel {
 
     private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Set<Key>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
+
+    /**
+     * Keys whose draft came from disk or from another page, until they are saved. The cluster may have been restored from a
+     * snapshot meanwhile, and then the draft's index can belong to another value.
+     */
+    private final Set<Key> restoredKeys = new HashSet<>();
+
     private Set<Key> open = Set.of();
     private boolean isHeld;
     private Predicate<Key> elsewhere = _ -> false;
@@ -92,6 +99,7 @@ public final class EditorViewModel {
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
             Key key = draft.key();
+            restoredKeys.add(key);
             EditState restored = new EditState.Editing(
                     draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
             if (isShown(key)) {
@@ -274,8 +282,23 @@ public final class EditorViewModel {
             background.run(() -> access.restore(key, draft, base.lease()), result -> saved(key, result));
         } else {
             Ttl ttl = remaining(base);
-            background.run(() -> access.save(key, draft, ttl, base.modifiedIndex()), result -> saved(key, result));
+            boolean isRestored = restoredKeys.contains(key);
+            background.run(
+                    () -> (isRestored ? mismatch(base) : Optional.<WriteResult>empty())
+                            .orElseGet(() -> access.save(key, draft, ttl, base.modifiedIndex())),
+                    result -> saved(key, result));
         }
+    }
+
+    /** Why a save must not rely on this base's index; absent if the key has both its index and its value. Blocks. */
+    private Optional<WriteResult> mismatch(KeyNode base) {
+        return switch (access.read(base.key())) {
+            case ReadResult.Found(KeyNode now, long _)
+            when now.modifiedIndex() == base.modifiedIndex() && now.value().equals(base.value()) -> Optional.empty();
+            case ReadResult.Found found -> Optional.of(new WriteResult.Conflict(base.key(), Optional.of(found.node())));
+            case ReadResult.Missing _ -> Optional.of(new WriteResult.Conflict(base.key(), Optional.empty()));
+            case ReadResult.Failed failed -> Optional.of(new WriteResult.NotDone(failed.problem()));
+        };
     }
 
     /** Takes what the watch told. */
@@ -284,7 +307,7 @@ public final class EditorViewModel {
             switch (update) {
                 case WatchUpdate.Changed changed -> accept(changed.event());
                 case WatchUpdate.Reload _ -> reload();
-                case WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+                case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
         }
     }
@@ -317,7 +340,10 @@ public final class EditorViewModel {
                 result -> handle(
                         key,
                         switch (result) {
-                            case ReadResult.Found found -> new Input.Read(found.node());
+                            case ReadResult.Found found ->
+                                restoredKeys.contains(key)
+                                        ? new Input.Reread(found.node())
+                                        : new Input.Read(found.node());
                             case ReadResult.Missing _ -> new Input.NotThere(key);
                             case ReadResult.Failed failed -> new Input.NotRead(key, failed.problem());
                         }));
@@ -325,8 +351,10 @@ public final class EditorViewModel {
 
     private void saved(Key key, WriteResult result) {
         switch (result) {
-            case WriteResult.Done done ->
+            case WriteResult.Done done -> {
+                restoredKeys.remove(key);
                 handle(key, new Input.Saved(done.event().node()));
+            }
             case WriteResult.Conflict _ -> {
                 handle(key, new Input.Refused());
                 read(key);

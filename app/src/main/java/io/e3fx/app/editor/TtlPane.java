@@ -151,6 +151,12 @@ public final class TtlPane extends VBox implements AutoCloseable {
         subscriptions.close();
     }
 
+    /** Disables the controls that change the TTL. */
+    void setDenied(boolean isDenied) {
+        typed.setDisable(isDenied);
+        showOutcome(model.outcomeProperty().get());
+    }
+
     /** Shows the time of this key or directory. */
     void show(KeyNode node) {
         boolean isOther =
@@ -220,9 +226,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private void showOutcome(Outcome outcome) {
         boolean isWaiting = outcome instanceof Outcome.Waiting;
-        set.setDisable(isWaiting);
-        remove.setDisable(isWaiting);
-        steps.setDisable(isWaiting);
+        set.setDisable(isWaiting || typed.isDisable());
+        remove.setDisable(set.isDisable());
+        steps.setDisable(set.isDisable());
         say(
                 switch (outcome) {
                     case Outcome.Fine _, Outcome.Waiting _ -> "";

@@ -140,7 +140,7 @@ public final class EventsViewModel {
                     isPastWanted = true;
                     isOther = true;
                 }
-                case WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+                case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
         }
         if (isOther) {

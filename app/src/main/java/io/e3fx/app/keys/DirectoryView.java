@@ -58,6 +58,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Button delete;
     private final Button addKey;
+    private final Button addDirectory;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<Key> shown = Optional.empty();
 
@@ -81,7 +82,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 Icon.DELETE, texts.get("directory.delete"), () -> withShown(actions::delete), Styles.DANGER);
         addKey = Nodes.button(
                 Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
-        Button addDirectory = Nodes.button(
+        addDirectory = Nodes.button(
                 Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
         Nodes.show(addDirectory, actions.hasDirectories());
         HBox header = new HBox(breadcrumb, Nodes.spacer(), addDirectory, addKey, delete);
@@ -120,6 +121,13 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.show(delete, !directory.isRoot());
         model.ensureLoaded(directory);
         refresh();
+    }
+
+    /** Disables the buttons that create keys, and the one that deletes the directory. */
+    public void setDenied(boolean isCreateDenied, boolean isDeleteDenied) {
+        addKey.setDisable(isCreateDenied);
+        addDirectory.setDisable(isCreateDenied);
+        delete.setDisable(isDeleteDenied);
     }
 
     /** Makes each column as wide as what is in sight of it. */

@@ -64,6 +64,10 @@ public final class KeyTreeViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final ExpandedDirectories expanded = new ExpandedDirectories();
 
+    /** The directories that were loaded before the last gap in the watch, and not since. */
+    private final Set<Key> outdated = new HashSet<>();
+
+    private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
     private final List<Listener> listeners = new ArrayList<>();
 
     /** A tree of all keys. */
@@ -108,6 +112,11 @@ public final class KeyTreeViewModel {
     /** What is loaded. */
     public ReadOnlyObjectProperty<KeyTree> treeProperty() {
         return tree.getReadOnlyProperty();
+    }
+
+    /** Whether what is loaded may lack changes that the watch did not deliver. */
+    public ReadOnlyObjectProperty<Freshness> freshnessProperty() {
+        return freshness.getReadOnlyProperty();
     }
 
     /** What is visible. */
@@ -296,10 +305,15 @@ public final class KeyTreeViewModel {
                 case WatchUpdate.Reload _ -> {
                     events.clear();
                     tree.set(tree.get().afterGap());
+                    outdated.addAll(tree.get().loadedDirectories());
                     loads.overtake();
                     reloadAll();
                 }
-                case WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+                case WatchUpdate.Live _ -> {
+                    loads.later(Set.copyOf(outdated));
+                    updateFreshness();
+                }
+                case WatchUpdate.CatchingUp _, WatchUpdate.Stale _ -> {}
             }
         }
         if (!events.isEmpty()) {
@@ -349,6 +363,9 @@ public final class KeyTreeViewModel {
 
     private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
         contents.forgetRemark(directory);
+        if (!(loaded.result() instanceof ReadResult.Failed)) {
+            outdated.remove(directory);
+        }
         switch (loaded.result()) {
             case ReadResult.Found _
             when loaded.isTooMany() ->
@@ -395,9 +412,20 @@ public final class KeyTreeViewModel {
     }
 
     private void changed(Set<Key> directories, Set<Key> keys) {
+        updateFreshness();
         filtering.treeChanged();
         showLines();
         List.copyOf(listeners).forEach(listener -> listener.changed(directories, keys));
+    }
+
+    private void updateFreshness() {
+        outdated.retainAll(tree.get().loadedDirectories());
+        if (outdated.isEmpty()) {
+            freshness.set(Freshness.CURRENT);
+        } else {
+            boolean isLoading = outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
+            freshness.set(isLoading ? Freshness.RELOADING : Freshness.OUTDATED);
+        }
     }
 
     private void showLines() {

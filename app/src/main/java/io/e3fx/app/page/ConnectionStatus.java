@@ -1,7 +1,9 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.keys.Freshness;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,7 +23,12 @@ public record ConnectionStatus(
     /** Whether the page follows the cluster. */
     public enum State {
         CONNECTING,
+        /** Connected, but missed changes are still arriving or being reloaded. */
+        CATCHING_UP,
         LIVE,
+        /** Connected, but a directory could not be reloaded after a gap in the watch. */
+        OUTDATED,
+        /** Not connected. */
         STALE
     }
 
@@ -29,19 +36,42 @@ public record ConnectionStatus(
     public static final ConnectionStatus CONNECTING =
             new ConnectionStatus(State.CONNECTING, Optional.empty(), 0, Optional.empty(), Optional.empty());
 
+    /** Whether the watch is open, even if the view is not current yet. */
+    public boolean isConnected() {
+        return state != State.CONNECTING && state != State.STALE;
+    }
+
+    /** How far the cluster went back, if that has ended the connection. */
+    public Optional<Rollback> rollback() {
+        return problem.map(why -> why instanceof Problem.RolledBack(Rollback rollback) ? rollback : null);
+    }
+
     /** Whether another cluster answers where this one was. */
     public boolean isOfOtherCluster() {
         return problem.filter(Problem.OtherCluster.class::isInstance).isPresent();
     }
 
-    /** Whether the cluster requires a user, or has rejected the password. */
+    /** Whether the cluster requires a user, or has rejected the password or, in the v2 API, the watch. */
     public boolean needsLogin() {
-        return problem.filter(Problem::needsLogin).isPresent();
+        return problem.filter(Problem::mayNeedLogin).isPresent();
+    }
+
+    /** The status of a page with this watch, and with a key tree of this freshness. */
+    public ConnectionStatus with(Freshness tree) {
+        State shown = switch (tree) {
+            case CURRENT -> State.LIVE;
+            case RELOADING -> State.CATCHING_UP;
+            case OUTDATED -> State.OUTDATED;
+        };
+        return state == State.LIVE ? new ConnectionStatus(shown, endpoint, etcdIndex, since, problem) : this;
     }
 
     /** The status after this update. */
     public ConnectionStatus after(WatchUpdate update) {
         return switch (update) {
+            case WatchUpdate.CatchingUp resumed ->
+                new ConnectionStatus(
+                        State.CATCHING_UP, Optional.of(resumed.endpoint()), etcdIndex, since, Optional.empty());
             case WatchUpdate.Live live ->
                 new ConnectionStatus(
                         State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());

@@ -76,7 +76,7 @@ public final class Safeguard {
             boolean isKnown = writeRule.state() != ConnectionWriteRule.State.UNKNOWN;
             if (isKnown && writeRule.state().forbids() != isReadOnly.get()) {
                 show(writeRule.state());
-            } else if (!isKnown && !isLooking && now.state() == ConnectionStatus.State.LIVE) {
+            } else if (!isKnown && !isLooking && now.isConnected()) {
                 isLooking = true;
                 context.background().run(writeRule::look, this::looked);
             }

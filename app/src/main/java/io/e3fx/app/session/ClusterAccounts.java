@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.WritableKeys;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +48,15 @@ public final class ClusterAccounts {
         } catch (EtcdException failure) {
             return Optional.of(Problem.of(failure))
                     .filter(why -> !(why instanceof Problem.Refused(var error) && error.is(ErrorCode.KEY_NOT_FOUND)));
+        }
+    }
+
+    /** Reads which keys the user may write; all, if that cannot be read. Not for polls. */
+    public WritableKeys writableKeys() throws InterruptedException {
+        try {
+            return actions.writableKeys();
+        } catch (EtcdException _) {
+            return WritableKeys.ALL;
         }
     }
 

@@ -192,6 +192,7 @@ public final class Keyspaces implements AutoCloseable {
                     }
                 }
                 case WatchUpdate.Reload reload -> changedIndex.set(reload.etcdIndex());
+                case WatchUpdate.CatchingUp _ -> {}
                 case WatchUpdate.Live _ -> {
                     isLive = true;
                     disabled.remove(api);

@@ -48,6 +48,7 @@ final class MemberPoll implements Runnable {
 
     private final ClusterClient client;
     private final ClusterAccess access;
+    private final WatchLoop watch;
     private final ExecutorService executor;
     private final InstantSource clock;
     private final Consumer<? super ClusterView> sink;
@@ -58,21 +59,27 @@ final class MemberPoll implements Runnable {
     private Endpoint lastEndpoint;
     private boolean isPaused;
 
+    /** Whether a request of the current round was rejected for its credentials. */
+    private volatile boolean isDenied;
+
     /**
      * Creates it.
      *
+     * @param watch is reopened when the credentials stop working, and then reports it
      * @param sink gets the state of the members
      * @param found gets the endpoints that may be asked, those of the access first, with the standing of the members there
      */
     MemberPoll(
             ClusterClient client,
             ClusterAccess access,
+            WatchLoop watch,
             ExecutorService executor,
             InstantSource clock,
             Consumer<? super ClusterView> sink,
             Consumer<? super Map<Endpoint, Standing>> found) {
         this.client = client;
         this.access = access;
+        this.watch = watch;
         this.found = found;
         this.executor = executor;
         this.clock = clock;
@@ -87,7 +94,12 @@ final class MemberPoll implements Runnable {
             int quietRounds = 0;
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
+                boolean wasDenied = isDenied;
+                isDenied = false;
                 ClusterView view = ask();
+                if (isDenied && !wasDenied) {
+                    watch.closeStream();
+                }
                 sink.accept(view);
                 List<?> now = List.of(view.etcdIndex(), standings(view));
                 quietRounds = now.equals(before) ? quietRounds + 1 : 0;
@@ -128,6 +140,7 @@ final class MemberPoll implements Runnable {
             if (problem.get().needsLogin()) {
                 // Nothing can be learned about the members, so they are not shown as down.
                 known = List.of();
+                isDenied = true;
             }
         }
         List<Future<MemberView>> answers = new ArrayList<>();
@@ -234,9 +247,15 @@ final class MemberPoll implements Runnable {
 
     /** An answer with the member's indexes. One that refuses the user's question is up all the same. */
     private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws EtcdException, InterruptedException {
+        if (watch.isSuspended()) {
+            return stats;
+        }
         try {
             return member.exists(access.start());
-        } catch (RefusedException _) {
+        } catch (RefusedException refused) {
+            if (Problem.of(refused).mayNeedLogin()) {
+                isDenied = true;
+            }
             return stats;
         }
     }

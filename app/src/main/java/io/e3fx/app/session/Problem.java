@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Attempt;
+import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
@@ -33,6 +34,14 @@ public sealed interface Problem {
     /** Another cluster than that of the connection answers; surely nothing was changed. */
     record OtherCluster(String details) implements Problem {}
 
+    /** The cluster is at an earlier index than before, as after a restore. The connection can no longer be used. */
+    record RolledBack(Rollback rollback) implements Problem {
+        @Override
+        public String details() {
+            return "the index went back from " + rollback.fromIndex() + " to " + rollback.toIndex();
+        }
+    }
+
     /** Something answered, but not as the v2 API does. */
     record NotEtcd(int httpStatus, String details) implements Problem {}
 
@@ -62,6 +71,11 @@ public sealed interface Problem {
     /** Whether the cluster requires a user, or has rejected the password. */
     default boolean needsLogin() {
         return this instanceof Refused(EtcdError error) && error.needsLogin();
+    }
+
+    /** Whether the password is missing or wrong, or may be: the v2 API reports a missing permission in the same way. */
+    default boolean mayNeedLogin() {
+        return needsLogin() || (this instanceof Refused(EtcdError error) && error.isV2Unauthorized());
     }
 
     /** Whether the same request may soon succeed. */

@@ -31,6 +31,7 @@ public final class ProblemTexts implements Function<Problem, String> {
             case Problem.Unreachable _ -> texts.get("problem.unreachable");
             case Problem.NoQuorum _ -> texts.get("problem.noQuorum");
             case Problem.OtherCluster _ -> texts.get("problem.otherCluster");
+            case Problem.RolledBack _ -> texts.get("problem.rolledBack");
             case Problem.NotEtcd reply when reply.httpStatus() == NOT_FOUND -> texts.get("problem.v2off");
             case Problem.NotEtcd reply when reply.httpStatus() == MISDIRECTED -> texts.get("problem.host");
             case Problem.NotEtcd _ -> texts.get("problem.notetcd");

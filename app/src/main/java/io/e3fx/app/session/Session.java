@@ -87,9 +87,9 @@ public final class Session implements KeyspaceSession, RawRequests {
                         access.anyCluster().withWriting(writeRule).withListener(actions));
         this.executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("session-", 0).factory());
-        this.watch = new WatchLoop(client, access.start(), feed, clock);
+        this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = new EtcdKeys(client, access, cluster, watch::restart);
-        this.poll = new MemberPoll(pollClient, access, executor, clock, members, standings.andThen(this::use));
+        this.poll = new MemberPoll(pollClient, access, watch, executor, clock, members, standings.andThen(this::use));
     }
 
     @Override

@@ -2,24 +2,27 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.WatchStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a directory with all below it and never gives up: waits for a member with a majority behind it, and goes on there
- * where the last watch ended. A gap that the members no longer remember becomes {@link WatchUpdate.Reload}. Runs on one thread of
- * its own; {@link #restart()}, {@link #follow} and {@link #close()} are for any.
+ * Watches a directory with all below it: waits for a member with a quorum, and resumes there where the last watch ended. A
+ * gap that cannot be filled becomes {@link WatchUpdate.Reload}. After rejected credentials it waits for {@link #restart()},
+ * and after a rollback of the cluster it ends. Runs on its own thread; the other methods are thread-safe.
  */
 final class WatchLoop implements Runnable, AutoCloseable {
 
@@ -28,18 +31,27 @@ final class WatchLoop implements Runnable, AutoCloseable {
 
     private final ClusterClient client;
     private final Key directory;
+    private final ClusterIdentity cluster;
+    private final Semaphore restarts = new Semaphore(0);
     private final Consumer<? super WatchUpdate> sink;
     private final InstantSource clock;
     private volatile @Nullable WatchStream current;
     private volatile Optional<Problem> reasonToLeave = Optional.empty();
     private volatile boolean isLeaderless;
+    private volatile boolean isSuspended;
     private volatile boolean closed;
     private long nextIndex;
-    private boolean isLive;
+    private boolean wasOpen;
 
-    WatchLoop(ClusterClient client, Key directory, Consumer<? super WatchUpdate> sink, InstantSource clock) {
+    WatchLoop(
+            ClusterClient client,
+            Key directory,
+            ClusterIdentity cluster,
+            Consumer<? super WatchUpdate> sink,
+            InstantSource clock) {
         this.client = client;
         this.directory = directory;
+        this.cluster = cluster;
         this.sink = sink;
         this.clock = clock;
     }
@@ -50,26 +62,47 @@ final class WatchLoop implements Runnable, AutoCloseable {
         Optional<Class<?>> told = Optional.empty();
         try {
             while (!closed) {
-                isLive = false;
+                wasOpen = false;
                 Problem problem = watchOnce();
+                restarts.drainPermits();
                 if (closed) {
                     return;
                 }
-                pause = isLive ? FIRST_PAUSE : longer(pause);
+                isSuspended = problem.mayNeedLogin();
+                pause = wasOpen ? FIRST_PAUSE : longer(pause);
                 Optional<Class<?>> kind = Optional.of(problem.getClass());
-                if (isLive || !told.equals(kind)) {
+                if (wasOpen || isSuspended || !told.equals(kind)) {
                     sink.accept(new WatchUpdate.Stale(problem, clock.instant()));
-                    told = kind;
+                    told = kind.filter(_ -> !isSuspended);
                 }
-                Thread.sleep(pause);
+                if (problem instanceof Problem.RolledBack) {
+                    return;
+                }
+                if (isSuspended) {
+                    restarts.acquire();
+                    isSuspended = false;
+                } else {
+                    Thread.sleep(pause);
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Drops the connection and takes up the watch again, perhaps at another member. */
+    /** Opens the watch again, perhaps at another member, and also if it is suspended. */
     void restart() {
+        restarts.release();
+        closeStream();
+    }
+
+    /** Whether the cluster has denied the watch, so that nothing should send the credentials again unasked. */
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
+    /** Makes an open watch authenticate again: members check credentials only when a watch is opened. */
+    void closeStream() {
         WatchStream stream = current;
         if (stream != null) {
             stream.close();
@@ -105,10 +138,15 @@ final class WatchLoop implements Runnable, AutoCloseable {
 
     private Problem watchOnce() throws InterruptedException {
         try {
-            return watch(client.via(client.confirm().endpoint()));
+            return watch(client.confirm());
         } catch (EtcdException failure) {
-            // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
             Problem problem = Problem.of(failure);
+            if (problem instanceof Problem.OtherCluster) {
+                return cluster.retireIfRolledBack()
+                        .<Problem>map(Problem.RolledBack::new)
+                        .orElse(problem);
+            }
+            // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
             return isLeaderless && problem instanceof Problem.Unreachable
                     ? new Problem.NoQuorum(problem.details())
                     : problem;
@@ -117,36 +155,45 @@ final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
-    /** Goes on where the last watch ended; what is no longer remembered since then is read anew. */
-    private Problem watch(ClusterClient member) throws EtcdException, InterruptedException {
+    /** Resumes where the last watch ended; if that is not possible, starts now with a reload. */
+    private Problem watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
+        ClusterClient member = client.via(confirmed.endpoint());
+        long newestIndex = confirmed.etcdIndex().orElse(0);
         try {
-            return read(member.follow(directory, nextIndex));
+            return read(member.follow(directory, nextIndex), newestIndex);
         } catch (RefusedException refused) {
             if (nextIndex == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
                 throw refused;
             }
             nextIndex = 0;
-            return read(member.follow(directory, nextIndex));
+            return read(member.follow(directory, nextIndex), newestIndex);
         }
     }
 
-    private Problem read(WatchStream opened) throws EtcdException, InterruptedException {
+    private Problem read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
         try (WatchStream stream = opened) {
             reasonToLeave = Optional.empty();
             current = stream;
+            wasOpen = true;
+            Endpoint endpoint = stream.start().endpoint();
             long began = stream.start().etcdIndex().orElse(0);
             if (nextIndex == 0) {
                 sink.accept(new WatchUpdate.Reload(began));
+            } else if (began < newestIndex) {
+                sink.accept(new WatchUpdate.CatchingUp(endpoint));
             }
-            stream.missed().forEach(this::tell);
-            nextIndex = began + 1;
-            isLive = true;
-            sink.accept(new WatchUpdate.Live(stream.start().endpoint(), began));
-            for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
-                tell(event.get());
+            if (stream.catchUp(newestIndex, this::tell)) {
+                nextIndex = Math.max(nextIndex, Math.max(began, newestIndex) + 1);
+                sink.accept(new WatchUpdate.Live(endpoint, nextIndex - 1));
+                deliver(stream);
             }
-            return reasonToLeave.orElseGet(
-                    () -> new Problem.Unreachable(stream.start().endpoint() + ": the watch was ended"));
+            return reasonToLeave.orElseGet(() -> new Problem.Unreachable(endpoint + ": the watch was ended"));
+        }
+    }
+
+    private void deliver(WatchStream stream) throws EtcdException, InterruptedException {
+        for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
+            tell(event.get());
         }
     }
 

@@ -17,9 +17,12 @@ public sealed interface WatchUpdate {
     /** One change of the keyspace. */
     record Changed(Event event) implements WatchUpdate {}
 
-    /** From now on what is shown follows the cluster. */
+    /** The watch is open again and delivers what it has missed; {@link Live} follows when that is complete. */
+    record CatchingUp(Endpoint endpoint) implements WatchUpdate {}
+
+    /** All changes up to this index were delivered, and later ones arrive as they happen. */
     record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
 
-    /** The connection was lost; it is tried again by itself. */
+    /** The watch has ended. It is retried, unless the problem is a rollback or {@link Problem#mayNeedLogin}. */
     record Stale(Problem problem, Instant since) implements WatchUpdate {}
 }

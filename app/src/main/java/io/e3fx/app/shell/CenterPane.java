@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.changes.WindowChanges;
 import io.e3fx.app.editor.EditState;
 import io.e3fx.app.editor.EditorView;
+import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.keys.ColumnWidths;
 import io.e3fx.app.keys.DirectoryView;
@@ -12,9 +13,11 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
 
 /** The open keys as tabs, and what the shown one is: the value of a key, or the table of a directory. */
 final class CenterPane extends BorderPane implements AutoCloseable {
@@ -22,6 +25,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final ClusterViewModel cluster;
     private final EditorView editor;
     private final DirectoryView directory;
+    private final Banner denial = new Banner();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -37,7 +41,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             ObjectProperty<ColumnWidths> columns,
             PageContext context) {
         this.cluster = cluster;
-        setTop(tabs);
+        denial.setId("write-denied");
+        setTop(new VBox(tabs, denial));
         editor = new EditorView(
                 cluster.editor(),
                 commands,
@@ -62,6 +67,12 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     /** Lets nobody begin to change or delete a key, or do so again. */
     void setReadOnly(boolean isReadOnly) {
         editor.setReadOnly(isReadOnly);
+    }
+
+    /** Disables the commands that the user's roles rule out, and shows the reason. */
+    void showDenied(Set<AppCommand> denied, Optional<String> reason) {
+        directory.setDenied(denied.contains(AppCommand.NEW_KEY), denied.contains(AppCommand.DELETE));
+        reason.ifPresentOrElse(text -> denial.say(Banner.Tone.INFO, text, ""), denial::hide);
     }
 
     /** Shows what the draft changes, or the value again. */

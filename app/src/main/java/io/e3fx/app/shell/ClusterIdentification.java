@@ -58,7 +58,7 @@ final class ClusterIdentification {
     }
 
     private void changed(ConnectionStatus status) {
-        if (!isMade && status.state() == ConnectionStatus.State.LIVE) {
+        if (!isMade && status.isConnected()) {
             cluster.session().clusterId().ifPresent(id -> {
                 isMade = true;
                 listeners.forEach(listener -> listener.accept(id));

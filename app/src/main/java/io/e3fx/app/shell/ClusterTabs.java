@@ -150,7 +150,7 @@ final class ClusterTabs implements AutoCloseable {
             ClusterPages old = pages(tab).orElseThrow();
             ConnectionStatus now = old.shown().cluster().statusProperty().get();
             boolean isHere = isFor(tab, access) && !now.isOfOtherCluster();
-            if (!isHere && now.state() != ConnectionStatus.State.LIVE) {
+            if (!isHere && !now.isConnected()) {
                 old.close();
                 tab.setUserData(new Place(access.identity(), Optional.empty()));
                 tab.setContent(pages.apply(access.with(old.access().api())));

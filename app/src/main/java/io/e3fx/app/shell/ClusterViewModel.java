@@ -59,6 +59,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final ReadOnlyObjectWrapper<ConnectionStatus> status =
             new ReadOnlyObjectWrapper<>(ConnectionStatus.CONNECTING);
     private final Subscriptions subscriptions = new Subscriptions();
+    private ConnectionStatus watch = ConnectionStatus.CONNECTING;
 
     /** Opens the session; {@link #start()} connects it. */
     ClusterViewModel(KeyspaceSession.Opener opener, MemberActions memberActions, PageContext context) {
@@ -87,6 +88,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         onFeeds(editor::accept);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
+        subscriptions.add(keys.freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
     }
 
     @Override
@@ -201,11 +203,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private void acceptFeeds(List<WatchUpdate> updates) {
         keys.accept(updates);
         listeners.forEach(listener -> listener.accept(updates));
-        ConnectionStatus next = status.get();
         for (WatchUpdate update : updates) {
-            next = next.after(update);
+            watch = watch.after(update);
         }
-        status.set(next);
+        status.set(watch.with(keys.freshnessProperty().get()));
     }
 
     /** A change of ours that no watch of the root tells. */

@@ -13,6 +13,7 @@ import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.search.GoToDialog;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
@@ -34,6 +35,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final MarkedKeys bookmarks;
     private final OperationCommands operations;
     private final HistoryCommands history;
+    private final WritePermissions permissions;
 
     /**
      * For the cluster of this page.
@@ -41,7 +43,13 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
      * @param access remembers what is changed
      * @param bookmarks where to go
      */
-    KeyCommands(Page page, OperationCommands operations, JournaledKeys access, MarkedKeys bookmarks) {
+    KeyCommands(
+            Page page,
+            OperationCommands operations,
+            JournaledKeys access,
+            MarkedKeys bookmarks,
+            WritePermissions permissions) {
+        this.permissions = permissions;
         this.bookmarks = bookmarks;
         this.page = page;
         this.cluster = page.cluster();
@@ -114,6 +122,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private void refresh() {
         cluster.keys().reloadAll();
         cluster.editor().reload();
+        permissions.refresh();
+        if (cluster.statusProperty().get().needsLogin()) {
+            cluster.session().reconnect();
+        }
     }
 
     /** Writes keys to look at, below directories of their own. */

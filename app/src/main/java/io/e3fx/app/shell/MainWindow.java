@@ -112,7 +112,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
                 cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
-        Ticking ticking = new Ticking(TICK, this::showStatus);
+        Ticking ticking = new Ticking(TICK, () -> {
+            workspace().ifPresent(Workspace::recover);
+            showStatus();
+        });
         ticking.play();
         subscriptions.add(ticking::stop);
     }

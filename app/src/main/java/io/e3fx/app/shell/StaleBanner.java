@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
@@ -24,6 +25,7 @@ final class StaleBanner {
     private final Button retry;
     private final Button showOther;
     private final Button signIn;
+    private final Button refresh;
 
     /**
      * A banner that is hidden.
@@ -32,14 +34,22 @@ final class StaleBanner {
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
      * @param signIn asks for a user name and password
+     * @param refresh reloads the directories
      */
-    StaleBanner(MemberActions members, Runnable reconnect, Runnable showOther, Runnable signIn, PageContext context) {
+    StaleBanner(
+            MemberActions members,
+            Runnable reconnect,
+            Runnable showOther,
+            Runnable signIn,
+            Runnable refresh,
+            PageContext context) {
         this.members = members;
         this.context = context;
         this.start = small(Icon.START, "stale.start", members::startAll);
         this.retry = small(Icon.RESTART, "stale.retry", reconnect);
         this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
         this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
+        this.refresh = small(Icon.REFRESH, "stale.refresh", refresh);
     }
 
     Banner banner() {
@@ -48,6 +58,10 @@ final class StaleBanner {
 
     /** Says how it is now; to be called again as time goes on. */
     void show(ConnectionStatus now) {
+        if (now.state() == ConnectionStatus.State.OUTDATED) {
+            say("stale.outdated", "", refresh);
+            return;
+        }
         if (now.state() != ConnectionStatus.State.STALE) {
             banner.hide();
             return;
@@ -57,8 +71,13 @@ final class StaleBanner {
         String sentence = problem.map(context.sentences()).orElse("");
         if (members.isStopped()) {
             say("stale.stopped", isOther ? sentence : "", start);
-        } else if (now.needsLogin()) {
+        } else if (problem.filter(Problem::needsLogin).isPresent()) {
             say("stale.login", sentence, signIn);
+        } else if (now.needsLogin()) {
+            Texts texts = context.texts();
+            banner.say(Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+        } else if (now.rollback().isPresent()) {
+            banner.say(Banner.Tone.WARNING, sentence, "");
         } else if (isOther) {
             say("stale.other", sentence, showOther);
         } else {

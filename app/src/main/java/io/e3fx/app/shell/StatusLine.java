@@ -7,7 +7,6 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -65,7 +64,9 @@ final class StatusLine {
         word.setText(
                 switch (status.state()) {
                     case CONNECTING -> texts.get("status.connecting");
+                    case CATCHING_UP -> texts.get("status.catchingUp");
                     case LIVE -> texts.get("status.live");
+                    case OUTDATED -> texts.get("status.outdated");
                     case STALE -> texts.get("status.stale", age(status));
                 });
         endpoint.setText(status.endpoint()
@@ -96,11 +97,17 @@ final class StatusLine {
         Icon icon = Icon.HOME;
         if (state.isPresent()) {
             icon = switch (state.get()) {
-                case CONNECTING -> Icon.STARTING;
+                case CONNECTING, CATCHING_UP -> Icon.STARTING;
                 case LIVE -> Icon.LIVE;
-                case STALE -> Icon.STALE;
+                case OUTDATED, STALE -> Icon.STALE;
             };
-            light.getStyleClass().add(state.get().name().toLowerCase(Locale.ROOT));
+            light.getStyleClass()
+                    .add(
+                            switch (state.get()) {
+                                case CONNECTING, CATCHING_UP -> "connecting";
+                                case LIVE -> "live";
+                                case OUTDATED, STALE -> "stale";
+                            });
         }
         light.getChildren().setAll(icon.view());
     }

@@ -8,7 +8,10 @@ import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Key;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -41,6 +44,8 @@ final class TreeMenu {
     private final MenuItem closeAll;
     private final MenuItem edit;
     private final MenuItem copyValue;
+    private final Map<AppCommand, MenuItem> items = new HashMap<>();
+    private Set<AppCommand> denied = Set.of();
 
     TreeMenu(
             KeyTreeView tree,
@@ -122,9 +127,15 @@ final class TreeMenu {
         return more;
     }
 
+    /** Disables these commands the next time the menu opens. */
+    void setDenied(Set<AppCommand> commands) {
+        denied = commands;
+    }
+
     private void update() {
+        items.forEach((command, item) -> item.setDisable(denied.contains(command)));
         boolean isDirectory = chosenDirectory().isPresent();
-        edit.setDisable(isDirectory);
+        edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
         copyValue.setDisable(isDirectory);
         openAll.setDisable(!isDirectory);
         closeAll.setDisable(!isDirectory);
@@ -171,6 +182,7 @@ final class TreeMenu {
         MenuItem item = item(command.text(), () -> commands.accept(command));
         command.icon().ifPresent(icon -> item.setGraphic(new IconView(icon)));
         command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
+        items.put(command, item);
         return item;
     }
 

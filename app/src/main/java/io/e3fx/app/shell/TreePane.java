@@ -51,6 +51,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final KeyTreeView tree;
     private final CustomTextField filter = new CustomTextField();
     private final EmptyState empty = new EmptyState();
+    private final TreeMenu menu;
+    private final Button newKey;
     private final Button firstKey;
     private final Label chosen = Nodes.label("", "tree-chosen");
     private final Button showOther;
@@ -73,16 +75,17 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.accept(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
-        new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
+        menu = new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
         buildFilter(find);
         Runnable switchKeyspace = () -> commands.accept(AppCommand.OTHER_API);
         KeyspaceSwitch keyspaces = new KeyspaceSwitch(api, switchKeyspace, texts);
+        newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
         HBox title = new HBox(
                 Nodes.label(texts.get("tree.title"), "section-title"),
                 Nodes.spacer(),
-                button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY),
+                newKey,
                 newDirectory,
                 button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
         title.setAlignment(Pos.CENTER_LEFT);
@@ -129,6 +132,12 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 other.map(count -> KeyspaceSwitch.sentence(count, api.other(), texts))
                         .orElseGet(() -> texts.get("tree.none.title")),
                 texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
+    }
+
+    /** Disables the commands that the user's roles rule out. */
+    void showDenied(Set<AppCommand> denied) {
+        newKey.setDisable(denied.contains(AppCommand.NEW_KEY));
+        menu.setDenied(denied);
     }
 
     void focusFilter() {

@@ -22,11 +22,13 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Safeguard;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.tabs.TabCommands;
 import io.e3fx.launcher.client.Key;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
@@ -52,7 +54,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final DetailsView detailsView;
     private final MembersView membersView;
     private final StaleBanner stale;
+    private final ConnectionRecovery recovery;
     private final Safeguard safeguard;
+    private final WritePermissions permissions;
     private final SplitPane split;
     private final ToolPanes panes;
     private final List<Tool> tools;
@@ -77,14 +81,18 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         getStyleClass().add("workspace");
         safeguard = new Safeguard(cluster, context, host);
         Page page = new Page(cluster, safeguard, context, host);
+        permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks());
+        KeyCommands keyCommands =
+                new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
         stale = new StaleBanner(
                 cluster.memberActions(),
                 cluster.session()::reconnect,
                 host::showOtherCluster,
                 () -> AccountsTool.signIn(page),
+                () -> commands.run(AppCommand.REFRESH),
                 context);
+        recovery = new ConnectionRecovery(page, host::showOtherCluster);
         treePane = new TreePane(cluster, counts, commands::run, keyCommands::find, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
@@ -124,7 +132,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         register(host);
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(safeguard.follow());
-        subscriptions.add(safeguard.readOnlyProperty().subscribe(center::setReadOnly));
+        subscriptions.add(safeguard.readOnlyProperty().subscribe(this::showDenied));
+        subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
+        subscriptions.add(permissions.follow());
         subscriptions.add(memory.productionProperty().subscribe(this::markProduction));
         subscriptions.add(ClusterIdentification.bringBack(page, cluster, memory));
         cluster.start();
@@ -193,6 +203,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         membersView.tick();
     }
 
+    /** Prompts for a password, or replaces this page, if needed. Not for listeners of the status, which this may remove. */
+    void recover() {
+        recovery.check(cluster.statusProperty().get());
+    }
+
     @Override
     public void close() {
         subscriptions.close();
@@ -229,6 +244,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void register(PagesHost host) {
+        commands.guard(command -> {
+            Optional<String> denial = denial(command);
+            denial.ifPresent(host::warn);
+            return denial.isEmpty();
+        });
         commands.on(AppCommand.EDIT, () -> {
                     if (safeguard.mayWrite()) {
                         center.edit();
@@ -246,6 +266,19 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_MEMBERS, this::focusMembers)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
+    }
+
+    private void showDenied() {
+        Set<AppCommand> denied = permissions.deniedProperty().get().keySet();
+        center.setReadOnly(safeguard.readOnlyProperty().get() || denied.contains(AppCommand.EDIT));
+        center.showDenied(denied, denial(AppCommand.EDIT).or(() -> denial(AppCommand.NEW_KEY)));
+        treePane.showDenied(denied);
+        detailsView.setTtlDenied(denied.contains(AppCommand.TTL));
+    }
+
+    private Optional<String> denial(AppCommand command) {
+        return Optional.ofNullable(permissions.deniedProperty().get().get(command))
+                .map(path -> texts.get("readOnly.denied", path));
     }
 
     /** The other page has the journal of what is written there. */

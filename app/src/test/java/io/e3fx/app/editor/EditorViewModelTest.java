@@ -65,6 +65,38 @@ class EditorViewModelTest {
     }
 
     @Test
+    void aRestoredDraftDoesNotOverwriteAnotherValueWithTheSameIndex() {
+        editor.restore(List.of(draftOfAnotherHistory()));
+        keys.put("/k", "theirs");
+        editor.choose(Optional.of(Key.of("/k")));
+
+        editor.save();
+
+        assertThat(keys.takeWrites()).isEmpty();
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        editor.keepMine();
+        editor.save();
+        assertThat(keys.value("/k")).contains("mine");
+    }
+
+    @Test
+    void aRestoredDraftShowsAValueWithALowerIndexAsAConflict() {
+        FakeKeys before = new FakeKeys();
+        before.countFrom(100);
+        editor.restore(List.of(new Draft(before.put("/k", "lost").node(), Bytes.of("mine"))));
+        KeyNode now = keys.put("/k", "from the snapshot").node();
+
+        editor.choose(Optional.of(Key.of("/k")));
+        editor.revert();
+
+        assertThat(editor.stateProperty().get()).isEqualTo(new EditState.Viewing(now));
+    }
+
+    private static Draft draftOfAnotherHistory() {
+        return new Draft(new FakeKeys().put("/k", "lost").node(), Bytes.of("mine"));
+    }
+
+    @Test
     void anUnansweredSaveIsResolvedByReading() {
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -99,6 +101,36 @@ class KeyTreeViewModelTest {
         assertThat(model.isOpen(Key.of("/d/e"))).isTrue();
         assertThat(model.selectedProperty().get()).contains(Key.of("/d/e/a"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/a", "/d/e/b");
+    }
+
+    @Test
+    void afterAGapTheTreeIsCurrentOnlyWhenEveryDirectoryWasReloaded() {
+        keys.put("/d/a", "1");
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
+        List<Freshness> states = new ArrayList<>();
+        model.freshnessProperty().subscribe((_, now) -> states.add(now));
+
+        keys.failNextRead(new Problem.Unreachable("timeout"));
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(states).doesNotContain(Freshness.CURRENT).endsWith(Freshness.OUTDATED);
+
+        keys.takeReads();
+        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        assertThat(keys.takeReads()).as("only the one that failed").hasSize(1);
+        assertThat(states).endsWith(Freshness.CURRENT);
+    }
+
+    @Test
+    void aTreeIsReloadingUntilTheResponseArrives() {
+        Deque<Runnable> answers = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(answers);
+        slow.open(Key.ROOT);
+        answers.remove().run();
+        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
+        answers.remove().run();
+        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
     }
 
     @Test

@@ -36,6 +36,8 @@ public final class FakeKeys implements KeyAccess {
     private Optional<WriteResult> nextAnswer = Optional.empty();
     private Consumer<Write> beforeWrite = _ -> {};
 
+    private Optional<Problem> readFailure = Optional.empty();
+
     /** Counts on from here, as if so much had been written before. */
     public synchronized void countFrom(long index) {
         etcdIndex = index;
@@ -69,6 +71,11 @@ public final class FakeKeys implements KeyAccess {
     /** Removes a directory with all below it behind the application's back. */
     public Event deleteDirectory(String key) {
         return remove(key);
+    }
+
+    /** The next read fails with this problem. */
+    public synchronized void failNextRead(Problem problem) {
+        readFailure = Optional.of(problem);
     }
 
     /** The next write is not done and gives this. */
@@ -131,6 +138,11 @@ public final class FakeKeys implements KeyAccess {
 
     @Override
     public synchronized ReadResult list(Key key, Listing listing) {
+        if (readFailure.isPresent()) {
+            ReadResult failed = new ReadResult.Failed(readFailure.get());
+            readFailure = Optional.empty();
+            return failed;
+        }
         reads.add(key.toString());
         KeyNode node = key.isRoot() ? directory(key, Optional.empty(), 0, 0) : nodes.get(key);
         if (node == null) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.RealEtcd;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
@@ -216,7 +217,8 @@ class SessionIT {
             Thread.currentThread().interrupt();
             task.run();
         }))) {
-            MemberPoll poll = new MemberPoll(other, access, interrupted, InstantSource.system(), _ -> {}, _ -> {});
+            WatchLoop watch = new WatchLoop(other, Key.ROOT, new ClusterIdentity("/"), _ -> {}, InstantSource.system());
+            MemberPoll poll = new MemberPoll(other, access, watch, interrupted, InstantSource.system(), _ -> {}, _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("told to its thread").isTrue();
         }

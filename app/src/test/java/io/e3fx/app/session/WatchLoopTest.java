@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -43,9 +46,11 @@ class WatchLoopTest {
         member.setExecutor(threads);
         member.createContext("/v2/keys", this::answer);
         member.start();
+        ClusterIdentity cluster = new ClusterIdentity("/");
         client = new V2Client(
-                List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())));
-        loop = new WatchLoop(client, Key.ROOT, updates::add, () -> Instant.EPOCH);
+                List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())),
+                ClientOptions.defaults().withCluster(cluster));
+        loop = new WatchLoop(client, Key.ROOT, cluster, updates::add, () -> Instant.EPOCH);
         threads.execute(loop);
     }
 
@@ -120,6 +125,15 @@ class WatchLoopTest {
                         WatchUpdate.Stale.class,
                         stale -> assertThat(stale.problem()).isInstanceOf(Problem.NoQuorum.class));
         assertThat(next()).isInstanceOf(WatchUpdate.Live.class);
+    }
+
+    @Test
+    void aLowerIndexIsReportedAsARollback() throws InterruptedException {
+        awaitLive();
+        etcdIndex.set(4);
+        loop.restart();
+        assertThat(next()).isInstanceOf(WatchUpdate.Stale.class);
+        assertThat(next()).isEqualTo(new WatchUpdate.Stale(new Problem.RolledBack(new Rollback(10, 4)), Instant.EPOCH));
     }
 
     private Map<Endpoint, Standing> seen(Standing standing) {

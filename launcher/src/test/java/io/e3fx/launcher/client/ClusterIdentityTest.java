@@ -81,6 +81,23 @@ class ClusterIdentityTest {
     }
 
     @Test
+    void aMemberThatWentBackGetsNoWriteWhenItsIndexHasRisenAgain() throws Exception {
+        client.get("/a");
+        assertThat(identity.retireIfRolledBack()).isEmpty();
+        etcdIndex = 5;
+        assertThat(failure(client::confirm)).isEqualTo(Attempt.Kind.OTHER_CLUSTER);
+        etcdIndex = 25;
+        assertThat(failure(() -> client.set("/a", "1"))).isEqualTo(Attempt.Kind.OTHER_CLUSTER);
+        assertThat(member.lines()).noneMatch(line -> line.startsWith("PUT"));
+
+        assertThat(identity.retireIfRolledBack()).contains(new ClusterIdentity.Rollback(20, 5));
+        try (FakeMember later = new FakeMember(this::answer)) {
+            assertThat(failure(() -> client.via(later.endpoint()).set("/a", "1")))
+                    .isEqualTo(Attempt.Kind.OTHER_CLUSTER);
+        }
+    }
+
+    @Test
     void noWriteIsSentWithoutAQuorum() throws Exception {
         hasQuorum = false;
         assertThat(failure(() -> client.set("/a", "1"))).isEqualTo(Attempt.Kind.NO_QUORUM);

@@ -6,6 +6,14 @@ public interface AccountAccess {
     /** Reads the users and roles. */
     Accounts read() throws EtcdException, InterruptedException;
 
+    /**
+     * Reads which keys the user may write. Do not poll it: etcd writes each read of a user or a role to the Raft log. The v2
+     * API does not show users their own roles.
+     */
+    default WritableKeys writableKeys() throws EtcdException, InterruptedException {
+        return WritableKeys.ALL;
+    }
+
     /** Makes a change; while authentication is on, only users with the role root may. */
     void apply(AccountChange change) throws EtcdException, InterruptedException;
 }

@@ -1,9 +1,11 @@
 package io.e3fx.launcher.client;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -11,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * ignore answers of other clusters, and send a write only to a member that has just shown that a majority of this cluster
  * stands behind it. Thread-safe; for all clients of one connection.
  *
- * <p>The ID tells clusters apart. A cluster that was founded anew in the same place may have the same ID: then its newest
- * index is lower than one that was seen before.
+ * <p>The ID tells clusters apart. A cluster that was restored from a snapshot or bootstrapped again may have the same ID, but
+ * reports a lower index than one that was seen before. Such a member stays rejected when its index has risen again, because
+ * the same indexes now mean other changes.
  */
 public final class ClusterIdentity {
 
@@ -22,10 +25,15 @@ public final class ClusterIdentity {
      */
     static final Duration VOUCHED = Duration.ofMillis(100);
 
+    /** A member's index went back, from one that the cluster had reported before. */
+    public record Rollback(long fromIndex, long toIndex) {}
+
     private final String directory;
+    private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
     private final Map<Endpoint, Long> vouchedNanos = new ConcurrentHashMap<>();
     private Optional<String> id = Optional.empty();
     private long newestIndex;
+    private boolean isRetired;
 
     /**
      * Creates it, before any answer.
@@ -49,6 +57,20 @@ public final class ClusterIdentity {
     /** A directory that the user may read. */
     public String directory() {
         return directory;
+    }
+
+    /**
+     * Rejects all members from now on if one has gone back, since only a new connection may use the restored cluster. Call
+     * it when no member gives an acceptable response.
+     *
+     * @return the first rollback; absent if there was none, and then nothing has changed
+     */
+    public synchronized Optional<Rollback> retireIfRolledBack() {
+        if (!rollbacks.isEmpty()) {
+            isRetired = true;
+            vouchedNanos.clear();
+        }
+        return rollbacks.values().stream().findFirst();
     }
 
     /** Whether a write may be sent to this member. */
@@ -81,8 +103,13 @@ public final class ClusterIdentity {
             throw new OtherClusterException("another cluster answers: " + told.get() + " instead of " + id.get());
         }
         if (index.isPresent() && index.getAsLong() < leastIndex) {
+            rollbacks.putIfAbsent(member, new Rollback(leastIndex, index.getAsLong()));
+            vouchedNanos.remove(member);
+        }
+        if (isRetired || rollbacks.containsKey(member)) {
+            Rollback rollback = rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
             throw new OtherClusterException(
-                    "another cluster answers: its newest index is " + index.getAsLong() + ", and was " + leastIndex);
+                    "the cluster went back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
         }
         id = id.or(() -> told);
         newestIndex = Math.max(newestIndex, index.orElse(0));

@@ -20,6 +20,14 @@ public record EtcdError(
     /** Part of etcd's v3 error for a wrong user name or password. */
     public static final String AUTHENTICATION_FAILED = "authentication failed";
 
+    /** The v2 API's error with status 401; a response to HEAD has no body that would contain it. */
+    public static final EtcdError V2_UNAUTHORIZED = new EtcdError(
+            401,
+            OptionalInt.of(ErrorCode.UNAUTHORIZED),
+            "The request requires user authentication",
+            Optional.of("Insufficient credentials"),
+            OptionalLong.empty());
+
     static final EtcdError READ_ONLY = new EtcdError(
             403,
             OptionalInt.of(ErrorCode.READ_ONLY),
@@ -45,6 +53,11 @@ public record EtcdError(
     /** Whether a v3 request had no user, or one whose login was rejected. */
     public boolean needsLogin() {
         return message.contains(AUTHENTICATION_FAILED) || message.contains("user name is empty");
+    }
+
+    /** Whether it is the v2 API's error for both a wrong password and a missing permission. */
+    public boolean isV2Unauthorized() {
+        return is(ErrorCode.UNAUTHORIZED) && message.equals(V2_UNAUTHORIZED.message);
     }
 
     /** For people: {@code 100: Key not found (/foo) [7]}, the form of etcdctl; without a number the message alone. */

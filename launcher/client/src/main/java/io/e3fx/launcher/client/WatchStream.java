@@ -1,8 +1,8 @@
 package io.e3fx.launcher.client;
 
 import io.e3fx.launcher.client.v2.V2Client;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A watch that stays open and delivers event after event. {@link #next()} is for one thread; {@link #close()} may be
@@ -16,9 +16,16 @@ public interface WatchStream extends AutoCloseable {
     /** The headers of the answer; their {@code etcdIndex} is the last index that this stream will not show. */
     Reply<Watch> start();
 
-    /** The earlier events, from the requested index on, as far as they are here already. */
-    default List<Event> missed() {
-        return List.of();
+    /**
+     * Delivers the events that a resumed watch has missed, at least up to this index. Call it before {@link #next()}.
+     *
+     * @param index one that the watched member has applied
+     * @return false if the stream ended first
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if the events are no longer available, or the
+     *     member does not confirm that there are no more
+     */
+    default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
+        return true;
     }
 
     /**

@@ -3,7 +3,6 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import io.etcd.jetcd.api.ClusterGrpc;
@@ -13,13 +12,9 @@ import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What etcd 3.5.30 answers to a user without the role root. */
@@ -29,8 +24,8 @@ class UntoldStatsTest {
 
     @Test
     void aMemberThatKeepsItsRoleToRootIsKnownByWhatEachAnswerSays() throws Exception {
-        try (Member member = new Member(true);
-                V3Client client = member.client()) {
+        try (FakeEtcd member = new FakeEtcd(new RootsMaintenance(), new Members(true));
+                V3Client client = client(member)) {
             Reply<MemberStats> told = client.stats();
             assertThat(told.value().id()).isEqualTo("2e1259d415f2a040");
             assertThat(told.value().role()).isEqualTo(MemberStats.Role.UNTOLD);
@@ -40,33 +35,16 @@ class UntoldStatsTest {
 
     @Test
     void aMemberWithoutQuorumIsReportedAsLeaderless() throws Exception {
-        try (Member member = new Member(false);
-                V3Client client = member.client()) {
+        try (FakeEtcd member = new FakeEtcd(new RootsMaintenance(), new Members(false));
+                V3Client client = client(member)) {
             MemberStats stats = client.stats().value();
             assertThat(stats.role()).isEqualTo(MemberStats.Role.CANDIDATE);
             assertThat(stats.leaderId()).isEmpty();
         }
     }
 
-    private static final class Member implements AutoCloseable {
-        private final Server server;
-
-        Member(boolean hasQuorum) throws IOException {
-            server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                    .addService(new RootsMaintenance())
-                    .addService(new Members(hasQuorum))
-                    .build()
-                    .start();
-        }
-
-        V3Client client() {
-            return new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults());
-        }
-
-        @Override
-        public void close() {
-            server.shutdownNow();
-        }
+    private static V3Client client(FakeEtcd member) {
+        return new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
     }
 
     private static final class RootsMaintenance extends MaintenanceGrpc.MaintenanceImplBase {

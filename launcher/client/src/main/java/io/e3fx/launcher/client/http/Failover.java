@@ -160,6 +160,9 @@ public final class Failover {
     private static EtcdException failure(Request request, Answer answer) throws IOException {
         try (answer) {
             boolean isServerFault = answer.status() >= SERVER_FAULT;
+            if (request.method() == Request.Method.HEAD && answer.status() == EtcdError.V2_UNAUTHORIZED.httpStatus()) {
+                return new RefusedException(EtcdError.V2_UNAUTHORIZED, answer.endpoint());
+            }
             if (!answer.isJson()) {
                 String text = answer.text();
                 String shown = text.length() > MAX_SHOWN_TEXT ? text.substring(0, MAX_SHOWN_TEXT) + "…" : text;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** A watch of the v2 API from now on, with the earlier events since an index. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
@@ -58,6 +59,12 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
     @Override
     public Reply<Watch> start() {
         return stream.start();
+    }
+
+    @Override
+    public boolean catchUp(long index, Consumer<? super Event> sink) {
+        missed.forEach(sink);
+        return true;
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,12 @@ final class ChangeStream implements WatchStream {
     /** Ends that pause early, to bound the events that are held back. */
     private static final long MAX_HELD_BYTES = 4 << 20;
 
+    /** How long {@link #catchUp} waits for a response. etcd syncs watchers every 100 ms; busy members take longer. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
+
+    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
+
     private final V3Calls calls;
     private final Set<Key> directories;
     private final V3Calls.Opened<WatchResponse> opened;
@@ -61,6 +68,12 @@ final class ChangeStream implements WatchStream {
     private long revision;
     private boolean isPart;
 
+    /** The number of revisions in the fragments of the current response. */
+    private int batchRevisions;
+
+    /** All events up to this revision were received. */
+    private long syncedRevision;
+
     /**
      * Creates it for an open call.
      *
@@ -72,6 +85,7 @@ final class ChangeStream implements WatchStream {
         this.directories = directories;
         this.opened = opened;
         this.start = start;
+        this.syncedRevision = start.etcdIndex().orElse(0);
         this.emptied = new EmptyDirectories(calls, directories);
     }
 
@@ -81,30 +95,91 @@ final class ChangeStream implements WatchStream {
     }
 
     @Override
-    public Optional<Event> next() throws EtcdException, InterruptedException {
-        // A caller that goes on behind half a revision would miss the rest of it.
-        while (ready.isEmpty() || isPart || emptied.hasCandidates()) {
-            if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
-                ready.addAll(emptied.remove(revision));
-                nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
-                continue;
+    public boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
+        boolean requestsProgress = syncedRevision < index && PastChanges.hasOrderedProgress(calls);
+        while (syncedRevision < index) {
+            awaitResponse(requestsProgress);
+            if (!receive()) {
+                return false;
             }
-            Optional<WatchResponse> response = readAhead == null ? response() : finish(readAhead);
-            if (response.isEmpty()) {
+            ready.forEach(sink);
+            ready.clear();
+        }
+        return true;
+    }
+
+    /** Without a progress notification, a range without changes looks the same as a watcher that lags. */
+    private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
+        for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
+            if (requestsProgress) {
+                requestProgress();
+            }
+            if (respondsWithin(PROGRESS_INTERVAL.toNanos())) {
+                return;
+            }
+        }
+        close();
+        throw GrpcErrors.refused(
+                ErrorCode.EVENT_INDEX_CLEARED,
+                "The member did not confirm that the watch has caught up",
+                start.value().key(),
+                syncedRevision,
+                start.endpoint());
+    }
+
+    @Override
+    public Optional<Event> next() throws EtcdException, InterruptedException {
+        while (ready.isEmpty()) {
+            if (!receive()) {
                 return Optional.empty();
             }
-            take(response.get());
         }
-        heldBytes = 0;
         return Optional.of(ready.remove());
+    }
+
+    /**
+     * Receives one response, and more while events are held back: a caller that resumed after half a revision would miss the
+     * rest of it. Returns false if the stream ended first.
+     */
+    private boolean receive() throws EtcdException, InterruptedException {
+        heldBytes = 0;
+        boolean isComplete = false;
+        try {
+            while (!isComplete) {
+                Optional<WatchResponse> response = readAhead == null ? response() : finish(readAhead);
+                if (response.isEmpty()) {
+                    return false;
+                }
+                take(response.get());
+                if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
+                    ready.addAll(emptied.remove(revision));
+                    nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
+                }
+                isComplete = !isPart && !emptied.hasCandidates();
+            }
+            return true;
+        } finally {
+            if (!isComplete) {
+                discardHeld();
+            }
+        }
+    }
+
+    /** The next watch receives these events again, and must report their new directories again. */
+    private void discardHeld() {
+        ready.stream()
+                .filter(event -> event.action() == Action.CREATE && event.node().isDirectory())
+                .forEach(event -> directories.remove(event.node().key()));
+        ready.clear();
     }
 
     /** Waits for another response, but only until the next check is due. */
     private boolean respondsBeforeCheck() throws InterruptedException {
         long waitNanos = nextCheckNanos - System.nanoTime();
-        if (waitNanos <= 0 || heldBytes > MAX_HELD_BYTES) {
-            return false;
-        }
+        return waitNanos > 0 && heldBytes <= MAX_HELD_BYTES && respondsWithin(waitNanos);
+    }
+
+    private boolean respondsWithin(long waitNanos) throws InterruptedException {
         if (readAhead == null) {
             FutureTask<Optional<WatchResponse>> task = new FutureTask<>(this::response);
             Thread.startVirtualThread(task);
@@ -207,6 +282,7 @@ final class ChangeStream implements WatchStream {
         isPart = response.getFragment();
         heldBytes += response.getSerializedSize();
         for (io.e3fx.messages.Event event : response.getEventsList()) {
+            batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
             revision = Math.max(revision, event.getKv().getModRevision());
             Key path = calls.path(event.getKv().getKey());
             if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
@@ -219,6 +295,13 @@ final class ChangeStream implements WatchStream {
                 continue;
             }
             ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event, Optional.empty()));
+        }
+        if (!isPart) {
+            long header = PastChanges.isSynced(response, batchRevisions)
+                    ? response.getHeader().getRevision()
+                    : 0;
+            syncedRevision = Math.max(syncedRevision, Math.max(revision, header));
+            batchRevisions = 0;
         }
     }
 

@@ -124,7 +124,7 @@ final class PastChanges {
     private boolean read(ByteRange range, Predicate<ByteString> isWanted) throws EtcdException, InterruptedException {
         seen = before();
         OptionalLong last = lastChange(range);
-        boolean requestsProgress = last.isEmpty() && hasOrderedProgress();
+        boolean requestsProgress = last.isEmpty() && hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
             // Starting one revision early detects a compaction at the first revision, which drops deletions and
             // previous values. After a full batch it also guarantees a response.
@@ -193,8 +193,12 @@ final class PastChanges {
             }
             fragment = stream.response().orElseThrow(() -> endedEarly(stream));
         }
-        boolean isSynced = revisions == 0 ? first.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
-        return isSynced ? Math.max(revision, first.getHeader().getRevision()) : revision;
+        return isSynced(first, revisions) ? Math.max(revision, first.getHeader().getRevision()) : revision;
+    }
+
+    /** Whether no event up to the header's revision follows a response with events of this many revisions. */
+    static boolean isSynced(WatchResponse response, int revisions) {
+        return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
     }
 
     private static UnavailableException endedEarly(ChangeStream stream) {
@@ -242,7 +246,8 @@ final class PastChanges {
         return OptionalLong.of(seen);
     }
 
-    private boolean hasOrderedProgress() throws EtcdException, InterruptedException {
+    /** Whether a progress notification of this member means that all earlier events were sent. */
+    static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
         try {
             Matcher version = VERSION.matcher(calls.ask(V3Method.STATUS, StatusRequest.getDefaultInstance())
                     .value()

@@ -2,8 +2,11 @@ package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.WritableKeys;
 import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.AuthRoleListRequest;
 import io.e3fx.messages.AuthUserGetRequest;
 import io.e3fx.messages.Permission;
 import io.e3fx.messages.RangeRequest;
@@ -12,7 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys that the user may read. The cluster refuses a question about any other key as a whole. Thread-safe. */
+/**
+ * The keys that the user's roles grant. The readable ones are cached, because the cluster rejects a range as a whole if it
+ * includes any other key. Thread-safe.
+ */
 final class ReadableKeys {
 
     private static final List<ByteRange> ALL = List.of(ByteRange.ALL);
@@ -52,7 +58,38 @@ final class ReadableKeys {
 
     private static List<ByteRange> read(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<String> user = calls.userName();
-        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), calls);
+        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls);
+    }
+
+    /** Reads the keys that the user may write; nothing is cached. */
+    static WritableKeys writable(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<String> user = calls.userName();
+        return user.isEmpty() || isUnrestricted(calls)
+                ? WritableKeys.ALL
+                : new Writable(ofUser(user.get(), Permission.Type.WRITE, calls));
+    }
+
+    private record Writable(List<ByteRange> ranges) implements WritableKeys {
+        @Override
+        public boolean contains(Key key) {
+            return ranges.stream().anyMatch(range -> range.has(Pairs.bytes(key.bytes())));
+        }
+
+        @Override
+        public boolean containsAnyIn(Key directory) {
+            ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+            return ranges.stream().anyMatch(range -> range.and(below).isPresent());
+        }
+    }
+
+    /** Roles can be listed by root, and by everybody while auth is disabled. */
+    private static boolean isUnrestricted(V3Calls calls) throws EtcdException, InterruptedException {
+        try {
+            var _ = calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
+            return true;
+        } catch (RefusedException e) {
+            return !e.error().is(ErrorCode.UNAUTHORIZED);
+        }
     }
 
     /**
@@ -75,7 +112,8 @@ final class ReadableKeys {
         }
     }
 
-    private static List<ByteRange> ofUser(String name, V3Calls calls) throws EtcdException, InterruptedException {
+    private static List<ByteRange> ofUser(String name, Permission.Type type, V3Calls calls)
+            throws EtcdException, InterruptedException {
         List<String> roles;
         try {
             roles = calls.ask(
@@ -102,7 +140,7 @@ final class ReadableKeys {
                     .value()
                     .getPermList()
                     .stream()
-                    .filter(right -> right.getPermType() != Permission.Type.WRITE)
+                    .filter(right -> right.getPermType() == type || right.getPermType() == Permission.Type.READWRITE)
                     .map(right -> ByteRange.of(right.getKey(), right.getRangeEnd()))
                     .forEach(ranges::add);
         }

@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
+import io.e3fx.launcher.client.WritableKeys;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
 import io.e3fx.messages.AuthRoleAddRequest;
@@ -63,6 +64,11 @@ final class V3AccountAccess implements AccountAccess {
             return own();
         }
         return new Accounts(isOn, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
+    }
+
+    @Override
+    public WritableKeys writableKeys() throws EtcdException, InterruptedException {
+        return ReadableKeys.writable(calls);
     }
 
     /** Each user may ask for itself and its roles. */

@@ -1,0 +1,87 @@
+package io.e3fx.app.page;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.Latest;
+import io.e3fx.app.keys.KeyTreeViewModel;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.WritableKeys;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/**
+ * The commands that the user's roles rule out for the current selection. While the roles are unknown, none is. The cluster
+ * checks each write anyway. Confined to the FX thread.
+ */
+public final class WritePermissions {
+
+    private static final List<AppCommand> CHANGING =
+            List.of(AppCommand.EDIT, AppCommand.DELETE, AppCommand.RENAME, AppCommand.MOVE_TO, AppCommand.TTL);
+    private static final List<AppCommand> CREATING =
+            List.of(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER);
+
+    private final ShownCluster cluster;
+    private final Latest reads;
+    private final ReadOnlyObjectWrapper<Map<AppCommand, Key>> denied = new ReadOnlyObjectWrapper<>(Map.of());
+    private WritableKeys writable = WritableKeys.ALL;
+    private boolean wasRead;
+
+    /** Denies nothing until {@link #follow} has read the roles. */
+    public WritePermissions(ShownCluster cluster, Background background) {
+        this.cluster = cluster;
+        this.reads = new Latest(background);
+    }
+
+    /** Each denied command, with a selected key or directory that may not be written. */
+    public ReadOnlyObjectProperty<Map<AppCommand, Key>> deniedProperty() {
+        return denied.getReadOnlyProperty();
+    }
+
+    /** Reads the roles once the cluster is connected, and follows the selection. */
+    public Subscription follow() {
+        KeyTreeViewModel keys = cluster.keys();
+        return Subscription.combine(
+                cluster.statusProperty().subscribe(status -> {
+                    if (status.isConnected() && !wasRead) {
+                        refresh();
+                    }
+                }),
+                keys.selectedProperty().subscribe(this::update),
+                keys.subscribe((_, _) -> update()));
+    }
+
+    /** Reads the roles again. */
+    public void refresh() {
+        wasRead = true;
+        cluster.session().accounts().ifPresent(accounts -> reads.run(accounts::writableKeys, found -> {
+            writable = found;
+            update();
+        }));
+    }
+
+    private void update() {
+        if (writable.equals(WritableKeys.ALL)) {
+            denied.set(Map.of());
+            return;
+        }
+        KeyTreeViewModel keys = cluster.keys();
+        Map<AppCommand, Key> now = new HashMap<>();
+        Optional<Key> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
+        shown.ifPresent(path -> CHANGING.forEach(command -> now.put(command, path)));
+        Key directory = cluster.chosenDirectory();
+        if (!writable.containsAnyIn(directory)) {
+            CREATING.forEach(command -> now.put(command, directory));
+        }
+        if (!now.equals(denied.get())) {
+            denied.set(Map.copyOf(now));
+        }
+    }
+
+    private boolean isWritable(Key path) {
+        return writable.contains(path) || (cluster.isDirectory(path) && writable.containsAnyIn(path));
+    }
+}

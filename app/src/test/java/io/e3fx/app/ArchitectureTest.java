@@ -50,7 +50,7 @@ class ArchitectureTest {
             requests: changes fx page session terminal
             operations: changes editor formats fx keys page session terminal
             search: changes formats fx keys operations page session text
-            history: changes compare formats fx keys operations page session
+            history: changes compare formats fx keys operations page session value
             exchange: changes compare formats fx keys operations page session
             """;
 

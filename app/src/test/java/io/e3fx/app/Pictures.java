@@ -288,6 +288,7 @@ class Pictures {
         show("/sessions/worker-2");
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
+        dialog("revision", AppCommand.BROWSE_REVISION);
         driver.click("#lease");
         driver.await("its key", () -> driver.isUsable("#leases-revoke"));
         fire("#leases-keep");

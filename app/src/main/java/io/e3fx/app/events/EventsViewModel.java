@@ -183,13 +183,13 @@ public final class EventsViewModel {
         show();
     }
 
-    private void take(PastKeys.Result result) {
+    private void take(PastKeys.Changes result) {
         past = switch (result) {
-            case PastKeys.Result.Found found -> {
+            case PastKeys.Changes.Found found -> {
                 listed.addPast(found.changes());
                 yield new Past.Read(found.coverage());
             }
-            case PastKeys.Result.Failed(Problem problem) -> new Past.Failed(problem);
+            case PastKeys.Changes.Failed(Problem problem) -> new Past.Failed(problem);
         };
         show();
     }

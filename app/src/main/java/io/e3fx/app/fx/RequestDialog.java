@@ -90,7 +90,11 @@ public abstract class RequestDialog {
 
     /** Gives it room for lines of code. */
     protected final void widen() {
-        dialog.getDialogPane().getStyleClass().add("wide");
+        addStyleClass("wide");
+    }
+
+    protected final void addStyleClass(String name) {
+        dialog.getDialogPane().getStyleClass().add(name);
     }
 
     /** Gives the window the size that its content needs now. */

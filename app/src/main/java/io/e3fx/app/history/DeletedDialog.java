@@ -1,92 +1,261 @@
 package io.e3fx.app.history;
 
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.Deletion;
+import io.e3fx.app.session.Deletion.DeletedKey;
 import io.e3fx.app.session.PastKeys;
-import io.e3fx.app.session.Subtree;
-import io.e3fx.launcher.client.Event;
+import io.e3fx.app.session.PastKeys.Deletions;
+import io.e3fx.app.session.PastRevisions;
+import io.e3fx.app.session.Result;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import javafx.beans.Observable;
+import javafx.collections.FXCollections;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.SelectionMode;
-import javafx.stage.Window;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
-/** Keys that were deleted, of which some or all can be made again. */
-final class DeletedDialog extends PastDialog {
+/** Deleted keys, grouped by the revision that deleted them. Restores the selected deletions, or selected keys of them. */
+final class DeletedDialog extends PastDialog<Result<Deletions>> {
 
+    private static final Duration FILTER_QUIET = Duration.ofMillis(150);
+
+    private final Page page;
     private final Key path;
-    private final Texts texts;
-    private final Consumer<List<KeyNode>> bringBack;
-    private final Label summary = Nodes.label("", "dialog-sentence");
+    private final PastRevisions revisions;
+    private final Consumer<List<KeyNode>> restore;
+    private final TextField filter = new TextField();
+    private final ListView<Deletion> deletions = list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
+    private final ListView<DeletedKey> keys =
+            list("deleted-keys", "deleted.keys.accessible", deleted -> deleted.key().toString(), _ -> Icon.KEY);
+    private final PastValueView preview;
+    private final Button browse = Nodes.button(Icon.HISTORY, text("deleted.browse"), this::browse, Styles.SMALL);
+    private final Button restoreAll = Nodes.button(Icon.REVERT, "", () -> restore(keys.getItems()), Styles.SMALL);
+    private final Label summary = sentence("");
+    private final Latest filtering;
+    private final Latest previewing;
+    private final Latest restoring;
+    private List<Deletion> all = List.of();
 
     /**
-     * Reads what was deleted.
+     * Starts to read the deletions.
      *
-     * @param path of a key, or of the directory that they were in
-     * @param bringBack makes these again
+     * @param path a key, or the directory that contained the keys
+     * @param restore receives the keys to restore, with their values
      */
-    DeletedDialog(Window owner, Key path, PastKeys past, PageContext context, Consumer<List<KeyNode>> bringBack) {
-        super(owner, "deleted", path, revisions -> past.deleted(path, revisions), context);
+    DeletedDialog(Page page, Key path, PastKeys past, PastRevisions revisions, Consumer<List<KeyNode>> restore) {
+        super(page, "deleted", path, maxRevisions -> past.deleted(path, maxRevisions));
+        this.page = page;
         this.path = path;
-        this.texts = context.texts();
-        this.bringBack = bringBack;
-        summary.setId("deleted-summary");
-        summary.setWrapText(true);
-        summary.setMinHeight(Label.USE_PREF_SIZE);
-        changes().getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        changes().getSelectionModel().getSelectedItems().addListener((Observable _) -> showChosen());
-        content().getChildren().addAll(changes(), summary);
+        this.revisions = revisions;
+        this.restore = restore;
+        filtering = new Latest(page.context().background());
+        previewing = new Latest(page.context().background());
+        restoring = new Latest(page.context().background());
+        preview = new PastValueView(page);
+        addControls();
+        filter.textProperty().subscribe(() -> filter(FILTER_QUIET));
+        deletions.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showKeys());
+        keys.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showSummary());
+        keys.getSelectionModel().selectedItemProperty().subscribe(this::showPreview);
+        showKeys();
         read();
     }
 
-    @Override
-    String line(Event change) {
-        return text(
-                "deleted.line",
-                change.node().key().toString(),
-                Texts.number(change.node().modifiedIndex()));
+    private void addControls() {
+        filter.setId("deleted-filter");
+        filter.setPromptText(text("deleted.filter"));
+        filter.setAccessibleText(text("deleted.filter"));
+        // Enter must not trigger the default button before the filter is applied.
+        filter.setOnAction(_ -> filter(Duration.ZERO));
+        browse.setId("deleted-browse");
+        restoreAll.setId("deleted-restore-all");
+        summary.setId("deleted-summary");
+        deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+        keys.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+        SplitPane split = new SplitPane(deletions, keys, preview);
+        split.setDividerPositions(0.27, 0.55);
+        split.getStyleClass().addAll("past-frame", "deleted-lists");
+        VBox.setVgrow(split, Priority.ALWAYS);
+        HBox buttons = new HBox(browse, Nodes.spacer(), restoreAll);
+        buttons.setAlignment(Pos.CENTER_LEFT);
+        VBox.setVgrow(content(), Priority.ALWAYS);
+        content().getChildren().addAll(filter, split, buttons, summary);
+        addStyleClass("deleted-dialog");
     }
 
-    /** A directory comes back as a whole; nobody wants back all that was ever deleted anywhere. */
     @Override
-    void choose() {
-        if (path.isRoot()) {
-            changes().getSelectionModel().clearSelection();
-        } else {
-            changes().getSelectionModel().selectAll();
+    protected Node firstFocus() {
+        return deletions;
+    }
+
+    @Override
+    void show(Result<Deletions> result) {
+        switch (result) {
+            case Result.Done<Deletions>(Deletions found) -> {
+                all = found.deletions();
+                String what = found.isCut()
+                        ? text("deleted.cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
+                        : text(all.isEmpty() ? "deleted.none" : "deleted.about");
+                showCoverage(what, found.coverage(), found.isCut());
+                filter(Duration.ZERO);
+            }
+            case Result.Failed<Deletions>(var problem) -> showProblem(problem);
         }
-        showChosen();
     }
 
     @Override
-    String nothing() {
-        return text("deleted.none");
+    void end() {
+        super.end();
+        List.of(filtering, previewing, restoring).forEach(Latest::cancel);
+        preview.close();
     }
 
-    private List<KeyNode> chosen() {
-        return changes().getSelectionModel().getSelectedItems().stream()
-                .flatMap(change -> change.prevNode().stream())
-                .toList();
+    private String line(Deletion deletion) {
+        int count = deletion.keys().size();
+        Bytes prefix = deletion.commonPrefix();
+        String where = count == 1
+                ? deletion.keys().getFirst().key().toString()
+                : prefix.isEmpty() ? text("deleted.noPrefix") : prefix + "\u2026";
+        String what = text(
+                deletion.omittedCount() == 0 ? "deleted.line" : "deleted.line.part",
+                Texts.number(deletion.revision()),
+                count,
+                count + deletion.omittedCount());
+        return what + "\n" + where;
     }
 
-    private void showChosen() {
-        List<KeyNode> chosen = chosen();
-        long bytes = chosen.stream().mapToLong(Subtree::valueBytes).sum();
-        summary.setText(texts.join(
-                text("deleted.summary", chosen.size(), Texts.number(bytes)),
-                chosen.stream().anyMatch(KeyNode::expires) ? text("restore.lease") : ""));
-        action().setText(text("deleted.action", chosen.size()));
-        action().setDisable(chosen.isEmpty());
+    private void filter(Duration quiet) {
+        List<Deletion> unfiltered = all;
+        String typed = filter.getText();
+        filtering.run(
+                quiet,
+                () -> unfiltered.stream()
+                        .flatMap(deletion -> deletion.matching(typed).stream())
+                        .toList(),
+                this::showDeletions);
+    }
+
+    /** A directory that is gone is restored as a whole, even if it took several revisions to delete it. */
+    private void showDeletions(List<Deletion> shown) {
+        deletions.getSelectionModel().clearSelection();
+        deletions.setItems(FXCollections.observableList(shown));
+        deletions.setPlaceholder(Nodes.label(all.isEmpty() ? "" : text("deleted.noMatch"), "dialog-sentence"));
+        if (page.cluster().isDirectory(path)) {
+            deletions.getSelectionModel().selectFirst();
+        } else {
+            deletions.getSelectionModel().selectAll();
+        }
+    }
+
+    private void showKeys() {
+        List<Deletion> selected = List.copyOf(deletions.getSelectionModel().getSelectedItems());
+        keys.getSelectionModel().clearSelection();
+        keys.setItems(FXCollections.observableList(
+                selected.stream().flatMap(deletion -> deletion.keys().stream()).toList()));
+        browse.setDisable(selected.size() != 1);
+        showSummary();
+        showPreview();
+    }
+
+    /** The selected key, or else the first one. */
+    private Optional<DeletedKey> previewed() {
+        return Optional.ofNullable(keys.getSelectionModel().getSelectedItem())
+                .or(() -> keys.getItems().stream().findFirst());
+    }
+
+    private void showPreview() {
+        previewing.cancel();
+        preview.show(previewed().isPresent() ? new PastValue.Loading() : new PastValue.None());
+        previewed()
+                .ifPresent(deleted -> previewing.run(
+                        PastValue.QUIET,
+                        () -> PastValue.read(revisions.keysAt(deleted.lastRevision()), deleted.key()),
+                        preview::show));
+    }
+
+    /** The selected keys, or else all keys of the selected deletions. */
+    private List<DeletedKey> wanted() {
+        return keys.getSelectionModel().isEmpty()
+                ? keys.getItems()
+                : keys.getSelectionModel().getSelectedItems();
+    }
+
+    private void showSummary() {
+        List<DeletedKey> wanted = List.copyOf(wanted());
+        summary.setText(page.context()
+                .texts()
+                .join(
+                        text("deleted.summary", wanted.size(), Texts.number(valueBytes(wanted))),
+                        wanted.stream().anyMatch(DeletedKey::hasLease) ? text("restore.lease") : ""));
+        action().setText(text("deleted.action", wanted.size()));
+        action().setDisable(wanted.isEmpty());
+        restoreAll.setText(text("deleted.restoreAll", keys.getItems().size()));
+        restoreAll.setVisible(wanted.size() < keys.getItems().size());
+    }
+
+    private static long valueBytes(List<DeletedKey> deleted) {
+        return deleted.stream().mapToLong(DeletedKey::valueBytes).sum();
+    }
+
+    private void browse() {
+        previewed().ifPresent(deleted -> browse(revisions, deleted.key(), deleted.lastRevision()));
     }
 
     @Override
     protected void send() {
-        List<KeyNode> chosen = chosen();
-        close();
-        bringBack.accept(chosen);
+        restore(wanted());
+    }
+
+    /** Reads all values before the first write, so that a compaction cannot leave a deletion half restored. */
+    private void restore(List<DeletedKey> selection) {
+        List<DeletedKey> wanted = List.copyOf(selection);
+        if (valueBytes(wanted) > (long) DeletedValues.MAX_RESTORE_MIB << 20) {
+            refuse(text("deleted.tooLarge", DeletedValues.MAX_RESTORE_MIB));
+            return;
+        }
+        refuse("");
+        setBusy(true);
+        IntConsumer progress = count ->
+                page.context().background().mailbox().post(() -> summary.setText(text("deleted.reading", count, wanted.size())));
+        restoring.run(() -> DeletedValues.read(revisions, wanted, progress), this::valuesRead);
+    }
+
+    private void valuesRead(DeletedValues values) {
+        setBusy(false);
+        showSummary();
+        switch (values) {
+            case DeletedValues.Read(List<KeyNode> nodes) -> {
+                close();
+                restore.accept(nodes);
+            }
+            case DeletedValues.Incomplete _ -> refuse(text("deleted.incomplete"));
+            case DeletedValues.Failed(var problem) ->
+                refuse(text("deleted.failed", PastValueView.sentence(page, problem)));
+        }
+    }
+
+    private void setBusy(boolean isBusy) {
+        content().setDisable(isBusy);
+        action().setDisable(isBusy);
     }
 }

@@ -12,24 +12,23 @@ import io.e3fx.app.operations.TransferRun;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.PastKeys;
+import io.e3fx.app.session.PastRevisions;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** What keys of one cluster were, and bringing it back. Confined to the FX thread. */
 public final class HistoryCommands {
 
+    private final Page page;
     private final ShownCluster cluster;
     private final OperationCommands operations;
     private final JournaledKeys access;
-    private final PageContext context;
-    private final PageHost host;
 
     /**
      * For the cluster of this page.
@@ -37,17 +36,17 @@ public final class HistoryCommands {
      * @param access remembers what is brought back
      */
     public HistoryCommands(Page page, OperationCommands operations, JournaledKeys access) {
+        this.page = page;
         this.cluster = page.cluster();
         this.operations = operations;
         this.access = access;
-        this.context = page.context();
-        this.host = page.host();
     }
 
     /** Lets the menu do this. */
     public void register(CommandTable table) {
         table.on(AppCommand.HISTORY, this::showVersions)
-                .on(AppCommand.DELETED, () -> showDeleted(cluster.chosenDirectory()));
+                .on(AppCommand.DELETED, () -> showDeleted(cluster.chosenDirectory()))
+                .on(AppCommand.BROWSE_REVISION, this::browse);
     }
 
     /** Whether the cluster tells what its keys were. */
@@ -63,43 +62,50 @@ public final class HistoryCommands {
             return;
         }
         Key key = chosen.get();
-        past().ifPresent(past -> {
+        withHistory((past, revisions) -> {
             Together keys = access.together(new TaskLabel(Activity.RESTORE, key.toString()));
-            new HistoryDialog(host.window(), key, past, keys, context, () -> {
-                        operations.done(context.texts().get("history.done", key), keys.number());
+            new HistoryDialog(page, key, past, revisions, keys, () -> {
+                        operations.done(page.text("history.done", key), keys.number());
                         cluster.keys().reveal(key);
                     })
                     .show();
         });
     }
 
-    /** Offers to make deleted keys again: this one, and those below it. */
+    /** Offers to restore this key, and the deleted keys below it. */
     public void showDeleted(Key path) {
-        past().ifPresent(past ->
-                new DeletedDialog(host.window(), path, past, context, keys -> bringBack(path, keys)).show());
+        withHistory((past, revisions) ->
+                new DeletedDialog(page, path, past, revisions, keys -> restore(path, keys)).show());
     }
 
-    private Optional<PastKeys> past() {
+    private void browse() {
+        Key start = cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
+        withHistory((_, revisions) -> new RevisionDialog(page.host().window(), page, revisions, start).open(0));
+    }
+
+    private void withHistory(BiConsumer<PastKeys, PastRevisions> action) {
         Optional<PastKeys> past = cluster.session().past();
-        if (past.isEmpty()) {
-            host.warn(context.texts().get("past.v2"));
+        Optional<PastRevisions> revisions = cluster.session().pastRevisions();
+        if (past.isPresent() && revisions.isPresent()) {
+            action.accept(past.get(), revisions.get());
+        } else {
+            page.host().warn(page.text("past.v2"));
         }
-        return past;
     }
 
-    private void bringBack(Key path, List<KeyNode> keys) {
-        Instant now = context.clock().instant();
+    private void restore(Key path, List<KeyNode> keys) {
+        InstantSource clock = page.context().clock();
         Key first = keys.getFirst().key();
         TransferPlan plan = new TransferPlan(
                 Transfer.Kind.RESTORE,
                 keys.stream()
                         .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
                         .toList(),
-                now,
+                clock.instant(),
                 List.of());
         operations.run(
                 new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
-                access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), context.clock()),
+                access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), clock),
                 () -> cluster.keys().reveal(first));
     }
 }

@@ -1,28 +1,35 @@
 package io.e3fx.app.history;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
+import io.e3fx.app.session.PastRevisions;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.stage.Window;
 
 /** The versions of a key, what makes each of them the one that is there now, and a way back to it. */
-final class HistoryDialog extends PastDialog {
+final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     /** More of a value would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
@@ -31,6 +38,7 @@ final class HistoryDialog extends PastDialog {
     private final KeyAccess access;
     private final PageContext context;
     private final Runnable broughtBack;
+    private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
     private final TextArea value = new FormArea();
     private final ComparisonView comparison;
     private final Label leaseNote;
@@ -41,44 +49,65 @@ final class HistoryDialog extends PastDialog {
      * @param access writes the one that shall come back
      * @param broughtBack done after that
      */
-    HistoryDialog(Window owner, Key key, PastKeys past, KeyAccess access, PageContext context, Runnable broughtBack) {
-        super(owner, "history", key, revisions -> past.versions(key, revisions), context);
+    HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable broughtBack) {
+        super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));
         this.key = key;
         this.access = access;
-        this.context = context;
+        this.context = page.context();
         this.broughtBack = broughtBack;
         value.setId("past-value");
         value.setEditable(false);
         value.getStyleClass().add("code-input");
         value.setAccessibleText(text("history.value"));
         HBox.setHgrow(value, Priority.ALWAYS);
-        HBox top = new HBox(changes(), value);
+        HBox top = new HBox(changes, value);
         top.getStyleClass().add("past-version");
         comparison = new ComparisonView(context.background(), context.texts());
         comparison.getStyleClass().add("in-dialog");
-        comparison.visibleProperty().bind(Bindings.isNotEmpty(changes().getItems()));
+        comparison.visibleProperty().bind(Bindings.isNotEmpty(changes.getItems()));
         leaseNote = sentence(text("restore.lease"));
-        content().getChildren().addAll(top, comparison, leaseNote);
-        changes().getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen());
+        Button browse = Nodes.button(
+                Icon.HISTORY,
+                text("history.browse"),
+                () -> chosen().ifPresent(change -> browse(revisions, key, change.node().modifiedIndex())),
+                Styles.SMALL);
+        browse.setId("history-browse");
+        browse.disableProperty().bind(changes.getSelectionModel().selectedItemProperty().isNull());
+        content().getChildren().addAll(top, browse, comparison, leaseNote);
+        changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen());
         read();
     }
 
-    @Override
-    String line(Event change) {
+    private String line(Event change) {
         return text(
                 "history." + (change.action().isRemoval() ? "DELETE" : change.action()),
                 Texts.number(change.node().modifiedIndex()));
     }
 
-    /** The newest version that is not the one that is there. */
-    @Override
-    void choose() {
-        changes().getSelectionModel().select(Math.min(1, changes().getItems().size() - 1));
+    private static Icon icon(Event change) {
+        return switch (change.action()) {
+            case CREATE -> Icon.ADD_KEY;
+            case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
+            case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
+        };
     }
 
     @Override
-    String nothing() {
-        return text("history.none");
+    protected Node firstFocus() {
+        return changes;
+    }
+
+    /** Selects the version before the current one. */
+    @Override
+    void show(PastKeys.Changes result) {
+        switch (result) {
+            case PastKeys.Changes.Found(List<Event> found, var coverage, boolean isCut) -> {
+                changes.getItems().setAll(found);
+                changes.getSelectionModel().select(Math.min(1, found.size() - 1));
+                showCoverage(found.isEmpty() ? text("history.none") : isCut ? text("past.cut") : "", coverage, isCut);
+            }
+            case PastKeys.Changes.Failed(var problem) -> showProblem(problem);
+        }
     }
 
     @Override
@@ -88,7 +117,7 @@ final class HistoryDialog extends PastDialog {
     }
 
     private Optional<Event> chosen() {
-        return Optional.ofNullable(changes().getSelectionModel().getSelectedItem());
+        return Optional.ofNullable(changes.getSelectionModel().getSelectedItem());
     }
 
     private long chosenLease() {
@@ -96,7 +125,7 @@ final class HistoryDialog extends PastDialog {
     }
 
     private Event now() {
-        return changes().getItems().getFirst();
+        return changes.getItems().getFirst();
     }
 
     private void showChosen() {

@@ -1,66 +1,65 @@
 package io.e3fx.app.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.CoverageTexts;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.PastKeys;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.PastRevisions;
+import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
-import javafx.scene.Node;
+import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Tooltip;
-import javafx.stage.Window;
-import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/** A list of past changes, which are read while the dialog is there, and an action for those that are chosen. */
-abstract class PastDialog extends RequestDialog {
+/**
+ * A dialog that searches the cluster's newest revisions, and older ones on request.
+ *
+ * @param <R> the result of a search
+ */
+abstract class PastDialog<R> extends RequestDialog {
 
     /** Reads the history in the cluster's newest revisions. */
-    interface Reading {
-        PastKeys.Result read(long maxRevisions) throws InterruptedException;
+    interface Reading<R> {
+        R read(long maxRevisions) throws InterruptedException;
     }
 
-    private final PageContext context;
-    private final Reading reading;
-    private final Label sentence = Nodes.label("", "dialog-sentence");
-    private final ListView<Event> changes = new ListView<>();
+    private final Page page;
+    private final Reading<R> reading;
+    private final Latest latest;
+    private final Label sentence = sentence("");
     private final Button further = Nodes.button(Icon.HISTORY, "", this::lookFurther, Styles.SMALL);
     private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
-    private Subscription underWay = Subscription.EMPTY;
 
     /**
-     * Shows nothing yet: {@link #read} does.
+     * Shows nothing until {@link #read} is called.
      *
-     * @param name of the texts
-     * @param path what is asked about
+     * @param name the prefix of its texts
+     * @param path the key or directory that is searched
      */
-    PastDialog(Window owner, String name, Key path, Reading reading, PageContext context) {
+    PastDialog(Page page, String name, Key path, Reading<R> reading) {
         super(
-                owner,
+                page.host().window(),
                 Icon.HISTORY,
-                context.texts().get(name + ".title"),
-                button(context.texts().get(name + ".action", 0), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
-        this.context = context;
+                page.text(name + ".title"),
+                button(page.text(name + ".action", 0), ButtonBar.ButtonData.OK_DONE),
+                button(page.text("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        this.page = page;
         this.reading = reading;
+        latest = new Latest(page.context().background());
         sentence.setId("past-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
         further.setId("past-further");
         further.setTooltip(new Tooltip(text("past.further.cost")));
-        changes.setId("past-changes");
-        changes.setAccessibleText(context.texts().get(name + ".accessible"));
-        changes.setCellFactory(_ -> new ChangeCell());
         Label title = Nodes.label(path.toString(), "dialog-path");
         title.setWrapText(true);
         content().getStyleClass().add("past");
@@ -70,91 +69,72 @@ abstract class PastDialog extends RequestDialog {
         onClosed(this::end);
     }
 
-    /** Asks for the history; what was asked before is given up. */
+    /** Starts a search, and cancels the one in progress. */
     final void read() {
         sentence.setText(text("past.reading"));
         Nodes.show(sentence, true);
         Nodes.show(further, false);
-        underWay.unsubscribe();
         long revisions = maxRevisions;
-        underWay = context.background().runInterruptibly(() -> reading.read(revisions), this::show);
+        latest.run(() -> reading.read(revisions), this::show);
     }
 
     private void lookFurther() {
         maxRevisions = KeyHistory.further(maxRevisions);
-        changes.requestFocus();
+        firstFocus().requestFocus();
         read();
     }
 
-    final ListView<Event> changes() {
-        return changes;
+    /** Shows the result, and calls {@link #showCoverage} or {@link #showProblem}. */
+    abstract void show(R result);
+
+    /**
+     * Says what was searched.
+     *
+     * @param about a sentence about the result, or empty
+     * @param isCut whether the result has reached its limit, so that looking further back would add nothing
+     */
+    final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isCut) {
+        Texts texts = page.context().texts();
+        sentence.setText(texts.join(about, CoverageTexts.sentence(coverage, texts)));
+        Nodes.show(sentence, !sentence.getText().isEmpty());
+        further.setText(CoverageTexts.action(coverage, texts));
+        Nodes.show(further, !isCut && !coverage.isExhaustive());
+        fit();
     }
 
-    @Override
-    protected final Node firstFocus() {
-        return changes;
+    final void showProblem(Problem problem) {
+        Nodes.show(sentence, false);
+        refuse(page.context().sentences().apply(problem));
+        action().setDisable(true);
+    }
+
+    /** Opens the tree at a revision above this dialog. */
+    final void browse(PastRevisions revisions, Key key, long revision) {
+        new RevisionDialog(content().getScene().getWindow(), page, revisions, key).open(revision);
     }
 
     final String text(String name, Object... arguments) {
-        return context.texts().get(name, arguments);
+        return page.text(name, arguments);
     }
 
-    /** What a line says. */
-    abstract String line(Event change);
-
-    /** Chooses what is most likely wanted; there is at least one. */
-    abstract void choose();
-
-    /** What is said of a history with nothing in it. */
-    abstract String nothing();
-
-    /** Ends what is under way: the dialog is gone. */
+    /** Cancels what is in progress when the dialog has closed. */
     void end() {
-        underWay.unsubscribe();
+        latest.cancel();
     }
 
-    private void show(PastKeys.Result result) {
-        switch (result) {
-            case PastKeys.Result.Found found -> {
-                sentence.setText(about(found));
-                Nodes.show(sentence, !sentence.getText().isEmpty());
-                further.setText(CoverageTexts.action(found.coverage(), context.texts()));
-                Nodes.show(further, !found.isCut() && !found.coverage().isExhaustive());
-                changes.getItems().setAll(found.changes());
-                if (!found.changes().isEmpty()) {
-                    choose();
-                }
-                fit();
+    /** A list whose rows have a text and an icon. */
+    final <T> ListView<T> list(String id, String accessibleText, Function<T, String> line, Function<T, Icon> icon) {
+        ListView<T> list = new ListView<>();
+        list.setId(id);
+        list.setAccessibleText(text(accessibleText));
+        list.setCellFactory(_ -> new ListCell<>() {
+            @Override
+            protected void updateItem(@Nullable T item, boolean isEmpty) {
+                super.updateItem(item, isEmpty);
+                setText(isEmpty || item == null ? null : line.apply(item));
+                setGraphic(isEmpty || item == null ? null : new IconView(icon.apply(item)));
             }
-            case PastKeys.Result.Failed(var problem) -> {
-                Nodes.show(sentence, false);
-                refuse(context.sentences().apply(problem));
-                action().setDisable(true);
-            }
-        }
-    }
-
-    private String about(PastKeys.Result.Found found) {
-        String what = found.changes().isEmpty() ? nothing() : found.isCut() ? text("past.cut") : "";
-        return context.texts().join(what, CoverageTexts.sentence(found.coverage(), context.texts()));
-    }
-
-    private final class ChangeCell extends ListCell<Event> {
-        @Override
-        protected void updateItem(@Nullable Event change, boolean isEmpty) {
-            super.updateItem(change, isEmpty);
-            if (isEmpty || change == null) {
-                setText(null);
-                setGraphic(null);
-                return;
-            }
-            setText(line(change));
-            setGraphic(new IconView(
-                    switch (change.action()) {
-                        case CREATE -> Icon.ADD_KEY;
-                        case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
-                        case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
-                    }));
-        }
+        });
+        return list;
     }
 }

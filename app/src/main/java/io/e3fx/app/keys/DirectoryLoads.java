@@ -99,6 +99,11 @@ final class DirectoryLoads {
         return was;
     }
 
+    void cancelAll() {
+        waiting.clear();
+        List.copyOf(progress.keySet()).forEach(this::cancel);
+    }
+
     /** How far it is, if it is under way. */
     Optional<Progress> progress(Key directory) {
         return Optional.ofNullable(progress.get(directory));

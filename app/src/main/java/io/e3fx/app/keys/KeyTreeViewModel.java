@@ -204,6 +204,15 @@ public final class KeyTreeViewModel {
         return expanded.isOpen(directory);
     }
 
+    /** The directories whose children are visible, parents first. */
+    public List<Key> openDirectories() {
+        List<Key> open = new ArrayList<>(expanded.isOpen(top) ? List.of(top) : List.of());
+        for (int i = 0; i < open.size(); i++) {
+            open.addAll(expanded.in(open.get(i)));
+        }
+        return open;
+    }
+
     /** Whether the children of the directory are visible: it is open, or the filter has opened it. */
     boolean isShownOpen(Key directory) {
         return expanded.isShownOpen(directory);
@@ -270,6 +279,11 @@ public final class KeyTreeViewModel {
         }
         changed(Set.of(directory), Set.of());
         return true;
+    }
+
+    /** Cancels all directory reads, because the tree is being discarded. */
+    public void cancelAll() {
+        loads.cancelAll();
     }
 
     /** Reads one directory again. */

@@ -110,6 +110,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand WRITE = new AppCommand("write", Icon.TERMINAL, Place.PAGE);
     public static final AppCommand HISTORY = new AppCommand("history", Icon.HISTORY, Place.PAGE);
     public static final AppCommand DELETED = new AppCommand("deleted", Place.PAGE);
+    public static final AppCommand BROWSE_REVISION = new AppCommand("browseRevision", Place.PAGE);
     public static final AppCommand DELETE = new AppCommand("delete", Icon.DELETE, Place.PAGE);
     public static final AppCommand PALETTE = new AppCommand("palette", Icon.SEARCH, "Shortcut+Shift+P", Place.WINDOW);
     public static final AppCommand SHORTCUTS = new AppCommand("shortcuts", Icon.BOOK, "F1", Place.WINDOW);

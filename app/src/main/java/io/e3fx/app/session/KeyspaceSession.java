@@ -52,6 +52,11 @@ public interface KeyspaceSession extends AutoCloseable {
     /** The current revision, by a linearizable read; absent if the keyspace has no revisions. Blocks. */
     Result<OptionalLong> revision() throws InterruptedException;
 
+    /** The keys at earlier revisions. */
+    default Optional<PastRevisions> pastRevisions() {
+        return Optional.empty();
+    }
+
     /** The history of the keys. */
     default Optional<PastKeys> past() {
         return Optional.empty();

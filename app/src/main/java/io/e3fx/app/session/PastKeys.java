@@ -22,8 +22,27 @@ public final class PastKeys {
     /** The newest changes that are kept; nobody reads a longer list. */
     private static final SubtreeReader.Bounds KEPT = new SubtreeReader.Bounds(10_000, 16L << 20);
 
+    /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
+    public static final int MAX_DELETED_KEYS = 250_000;
+
+    /** The total size of their names. */
+    public static final int MAX_DELETED_KEY_MIB = 32;
+
+    /**
+     * The deletions that were found. Immutable.
+     *
+     * @param deletions newest first
+     * @param coverage the revisions that were searched
+     * @param isCut whether a limit was reached, so that the oldest deletions are incomplete or missing
+     */
+    public record Deletions(List<Deletion> deletions, Coverage coverage, boolean isCut) {
+        public Deletions {
+            deletions = List.copyOf(deletions);
+        }
+    }
+
     /** The changes, or why there are none. Immutable. */
-    public sealed interface Result {
+    public sealed interface Changes {
         /**
          * It was read.
          *
@@ -31,14 +50,14 @@ public final class PastKeys {
          * @param coverage the revisions that were searched
          * @param isCut whether older changes are left out: there were too many
          */
-        record Found(List<Event> changes, Coverage coverage, boolean isCut) implements Result {
+        record Found(List<Event> changes, Coverage coverage, boolean isCut) implements Changes {
             public Found {
                 changes = List.copyOf(changes);
             }
         }
 
         /** It could not be read. */
-        record Failed(Problem problem) implements Result {}
+        record Failed(Problem problem) implements Changes {}
     }
 
     private final KeyAccess keys;
@@ -51,7 +70,7 @@ public final class PastKeys {
     }
 
     /** The versions of a key, newest first, without the values before. The last is the one that the searched revisions begin with. */
-    public Result versions(Key key, long maxRevisions) throws InterruptedException {
+    public Changes versions(Key key, long maxRevisions) throws InterruptedException {
         Newest<Long> newest = new Newest<>();
         try {
             Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
@@ -66,19 +85,19 @@ public final class PastKeys {
                     case ReadResult.Found(KeyNode now, long _)
                     when !now.isDirectory() -> newest.add(now.modifiedIndex(), version(now));
                     case ReadResult.Failed(Problem problem) -> {
-                        return new Result.Failed(problem);
+                        return new Changes.Failed(problem);
                     }
                     case ReadResult.Found _, ReadResult.Missing _ -> {}
                 }
             }
             return newest.found(coverage);
         } catch (EtcdException failure) {
-            return new Result.Failed(Problem.of(failure));
+            return new Changes.Failed(Problem.of(failure));
         }
     }
 
     /** All changes of a key or directory, each with the value before it. */
-    public Result changes(Watch place, long maxRevisions) throws InterruptedException {
+    public Changes changes(Watch place, long maxRevisions) throws InterruptedException {
         Newest<Map.Entry<Long, Key>> newest = new Newest<>();
         try {
             return newest.found(history.past(
@@ -87,23 +106,17 @@ public final class PastKeys {
                     maxRevisions,
                     event -> newest.add(Map.entry(index(event), event.node().key()), event)));
         } catch (EtcdException failure) {
-            return new Result.Failed(Problem.of(failure));
+            return new Changes.Failed(Problem.of(failure));
         }
     }
 
-    /** The last removal of each key at or below a path that does not exist now, with the value before it. */
-    public Result deleted(Key path, long maxRevisions) throws InterruptedException {
-        Newest<Key> newest = new Newest<>();
-        try {
-            return newest.found(history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
-                newest.remove(event.node().key());
-                if (event.action().isRemoval() && event.prevNode().isPresent()) {
-                    newest.add(event.node().key(), event);
-                }
-            }));
-        } catch (EtcdException failure) {
-            return new Result.Failed(Problem.of(failure));
-        }
+    /** The keys at or below a path that do not exist now, grouped by their last deletion. */
+    public Result<Deletions> deleted(Key path, long maxRevisions) throws InterruptedException {
+        DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
+        return Result.of(() -> {
+            Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
+            return new Deletions(collector.deletions(), coverage, collector.isCut());
+        });
     }
 
     private static Event version(KeyNode node) {
@@ -141,8 +154,8 @@ public final class PastKeys {
             }
         }
 
-        Result found(Coverage coverage) {
-            return new Result.Found(List.copyOf(changes.values()).reversed(), coverage, isCut);
+        Changes found(Coverage coverage) {
+            return new Changes.Found(List.copyOf(changes.values()).reversed(), coverage, isCut);
         }
 
         private static long size(Event event) {

@@ -175,6 +175,13 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public Optional<PastRevisions> pastRevisions() {
+        return client instanceof V3Client v3
+                ? Optional.of(new EtcdRevisions(v3, pinned -> new EtcdKeys(pinned, access, cluster, watch::restart)))
+                : Optional.empty();
+    }
+
+    @Override
     public KeyScan scan() {
         return new KeyScan(keys, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
     }

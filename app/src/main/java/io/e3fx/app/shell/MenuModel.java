@@ -91,7 +91,9 @@ final class MenuModel {
                                                 AppCommand.COPY_TO_OTHER_API,
                                                 AppCommand.COPY_TO_CLUSTER,
                                                 AppCommand.WRITE)),
-                                join(List.of(AppCommand.HISTORY, AppCommand.DELETED), Tools.commands(Place.PAST)),
+                                join(
+                                        List.of(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION),
+                                        Tools.commands(Place.PAST)),
                                 List.of(AppCommand.DELETE)),
                         menu("help", List.of(AppCommand.PALETTE, AppCommand.SHORTCUTS), List.of(AppCommand.ABOUT)));
         pageCommands.subscribe(offered -> items.forEach((command, item) -> {

@@ -121,7 +121,8 @@ final class TreeMenu {
                 item(AppCommand.WRITE),
                 new SeparatorMenuItem(),
                 item(AppCommand.HISTORY),
-                item(AppCommand.DELETED));
+                item(AppCommand.DELETED),
+                item(AppCommand.BROWSE_REVISION));
         more.getItems().addAll(items(AppCommand.Place.PAST));
         more.getItems().addAll(new SeparatorMenuItem(), item("tree.menu.refresh", this::refresh), openAll, closeAll);
         return more;

@@ -16,6 +16,7 @@ import io.e3fx.app.operations.TransferPlan;
 import io.e3fx.app.operations.TransferRun;
 import io.e3fx.app.operations.TransferSurvey;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.Deletion;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.ReadResult;
@@ -38,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -238,9 +240,14 @@ abstract class V3WritesIT {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
         other.write(new Write.Delete(Key.of("/restored/alive")));
-        var deleted = (PastKeys.Result.Found) session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
-        List<TransferPlan.Item> items = deleted.changes().stream()
-                .map(event -> event.prevNode().orElseThrow())
+        var deleted = (Result.Done<PastKeys.Deletions>) session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
+        List<KeyNode> nodes = new ArrayList<>();
+        for (Deletion deletion : deleted.value().deletions()) {
+            KeyAccess before = session.pastRevisions().orElseThrow().keysAt(deletion.revision() - 1);
+            List<Key> names = List.of(deletion.keys().getFirst().key());
+            nodes.addAll(((Result.Done<List<KeyNode>>) before.readAll(names)).value());
+        }
+        List<TransferPlan.Item> items = nodes.stream()
                 .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
                 .toList();
         assertThat(run(new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of()))

@@ -26,17 +26,19 @@ class PastKeysTest {
         deleted("/d/b", 3);
         history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
         deleted("/d/c", 5);
-        assertThat(keys(found(0).deleted(Key.of("/d"), 100))).containsExactly("/d/c", "/d/b");
+        assertThat(keys(deletions("/d"))).containsExactly("/d/c", "/d/b");
     }
 
     @Test
     void ofVeryManyTheNewestAreKept() throws Exception {
-        for (int i = 0; i < 10_001; i++) {
+        for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
             deleted("/d/" + i, i + 2);
         }
-        PastKeys.Result result = found(0).deleted(Key.ROOT, 20_000);
-        assertThat(keys(result)).hasSize(10_000).startsWith("/d/10000").endsWith("/d/1");
-        assertThat(((PastKeys.Result.Found) result).isCut()).isTrue();
+        assertThat(deletions("/").isCut()).isFalse();
+        deleted("/d/last", PastKeys.MAX_DELETED_KEYS + 2);
+        PastKeys.Deletions result = deletions("/");
+        assertThat(keys(result)).hasSize(PastKeys.MAX_DELETED_KEYS).startsWith("/d/last").endsWith("/d/1");
+        assertThat(result.isCut()).isTrue();
     }
 
     @Test
@@ -77,16 +79,19 @@ class PastKeysTest {
                 index);
     }
 
-    private static List<String> keys(PastKeys.Result result) {
-        return ((PastKeys.Result.Found) result)
-                .changes().stream()
-                        .map(event -> event.node().key())
-                        .map(Key::toString)
-                        .toList();
+    private PastKeys.Deletions deletions(String path) throws InterruptedException {
+        return ((Result.Done<PastKeys.Deletions>) found(0).deleted(Key.of(path), 100)).value();
     }
 
-    private static List<String> values(PastKeys.Result result) {
-        return ((PastKeys.Result.Found) result)
+    private static List<String> keys(PastKeys.Deletions result) {
+        return result.deletions().stream()
+                .flatMap(deletion -> deletion.keys().stream())
+                .map(deleted -> deleted.key().toString())
+                .toList();
+    }
+
+    private static List<String> values(PastKeys.Changes result) {
+        return ((PastKeys.Changes.Found) result)
                 .changes().stream()
                         .map(event -> event.node().value().orElseThrow())
                         .map(Bytes::text)

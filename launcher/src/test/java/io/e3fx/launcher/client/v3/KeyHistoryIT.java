@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
@@ -13,6 +14,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch.Scope;
@@ -25,6 +27,7 @@ import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.etcdctl.Relay;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -173,6 +177,48 @@ class KeyHistoryIT {
     }
 
     @Test
+    void aPinnedClientReadsOneRevisionWithoutTtlsAndRejectsWrites() throws Exception {
+        set("/then/sub/gone", "1");
+        Key leased = Key.of("/then/leased");
+        KeyNode before = client.write(new Write.Set(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
+                .value()
+                .node();
+        ClusterClient pinned = client.at(before.modifiedIndex());
+        client.write(new Write.DeleteTree(Key.of("/then")));
+        set("/then/leased", "new");
+        long newest = set("/then/later", "new");
+
+        REQUESTS.clear();
+        assertThat(children(pinned, "/then", () -> null)).containsExactlyInAnyOrder("/then/leased=old", "/then/sub=");
+        KeyNode read = pinned.list(leased, new Children(() -> null)).value();
+        assertThat(read.value()).hasValue(Bytes.of("old"));
+        assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
+        assertThat(read.expiration()).isEmpty();
+        assertThat(pinned.readAll(List.of(leased, Key.of("/then/later")))).containsExactly(read);
+        assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modifiedIndex()));
+
+        assertThatThrownBy(() -> pinned.write(new Write.Delete(leased))).hasMessageContaining("read-only");
+        assertThat(client.confirm().etcdIndex()).hasValue(newest);
+        assertThatThrownBy(() -> children(client.at(newest + 1), "/", () -> null))
+                .hasMessageContaining("future revision");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 2)
+    void aPinnedListingFailsIfItIsCompactedBetweenTwoRequests() throws Exception {
+        set("/pin/a/key", "old");
+        ClusterClient pinned = client.at(set("/pin/b", "old"));
+        long newest = set("/pin/b", "new");
+        Callable<?> compact = () -> {
+            client.maintenance().compact(newest);
+            return null;
+        };
+        assertThatThrownBy(() -> children(pinned, "/pin", compact)).hasMessageContaining("compacted");
+        assertThatThrownBy(() -> pinned.readAll(List.of(Key.of("/pin/b")))).hasMessageContaining("compacted");
+        assertThatThrownBy(() -> children(pinned, "/", () -> null)).hasMessageContaining("compacted");
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE - 1)
     void aCompactionEndsTheHistory() throws Exception {
         long first = set("/a/key", "1");
@@ -206,7 +252,7 @@ class KeyHistoryIT {
     void aRestrictedUserSeesTheReadableKeys() throws Exception {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
-        set("/app/other", "3");
+        long revision = set("/app/other", "3");
         client.write(new Write.Delete(Key.of("/app/mine/b")));
         client.write(new Write.Delete(Key.of("/app/other")));
         V3ClientIT.enableAuth(client);
@@ -218,7 +264,45 @@ class KeyHistoryIT {
                     .containsExactly(
                             "CREATE /app/mine/a null>1", "CREATE /app/mine/b null>2", "DELETE /app/mine/b 2>null");
             assertThat(all.coverage.isConfirmed()).isTrue();
+            assertThat(children(user.at(revision), "/app", () -> null)).containsExactly("/app/mine=");
+            assertThat(children(user.at(revision), "/app/mine", () -> null))
+                    .containsExactly("/app/mine/a=1", "/app/mine/b=2");
         }
+    }
+
+    /** Collects a listing, and runs an action after its first page. */
+    private static final class Children implements Listing {
+        private final List<String> found = new ArrayList<>();
+        private final FutureTask<?> afterFirstPage;
+
+        Children(Callable<?> afterFirstPage) {
+            this.afterFirstPage = new FutureTask<>(afterFirstPage);
+        }
+
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {
+            found.add(child.key() + "=" + child.value().orElse(Bytes.EMPTY).text());
+        }
+
+        @Override
+        public boolean wantsValues() {
+            return false;
+        }
+
+        @Override
+        public void received(long bytes) {
+            afterFirstPage.run();
+        }
+    }
+
+    private static List<String> children(ClusterClient reader, String directory, Callable<?> afterFirstPage)
+            throws Exception {
+        Children children = new Children(afterFirstPage);
+        reader.list(Key.of(directory), children);
+        return children.found;
     }
 
     /** The result of a read: each change with the value before and after it. */

@@ -21,9 +21,9 @@ final class KeyExpirations {
         this.calls = calls;
     }
 
-    /** How long the keys of a lease have left; absent without a lease, or without permission to read it. */
+    /** How long the keys of a lease have left; absent without a lease, without permission, or at a pinned revision. */
     Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
-        if (lease == 0) {
+        if (lease == 0 || calls.pinnedRevision() > 0) {
             return Optional.empty();
         }
         Optional<Duration> left = known.get(lease);

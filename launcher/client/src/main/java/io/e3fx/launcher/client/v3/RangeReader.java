@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one, unless it is
- * {@link #pinned}. Confined to one thread.
+ * {@link #pinned} or its calls are. Confined to one thread.
  */
 final class RangeReader {
 
@@ -34,7 +34,8 @@ final class RangeReader {
     /** A revision of 0 stands for that of the first response. */
     RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
-        this.revision = revision;
+        this.isPinned = calls.pinnedRevision() > 0;
+        this.revision = isPinned ? calls.pinnedRevision() : revision;
     }
 
     /** Stays at the revision of its first response, and fails if that is compacted. */

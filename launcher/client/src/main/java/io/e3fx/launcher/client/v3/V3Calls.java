@@ -33,6 +33,7 @@ final class V3Calls {
     private final EndpointRotation rotation;
     private final Login login;
     private final ReadableKeys readableKeys;
+    private final long pinnedRevision;
 
     V3Calls(List<Endpoint> endpoints, ClientOptions options) {
         this(endpoints, options, new GrpcTransport(options));
@@ -53,24 +54,40 @@ final class V3Calls {
         this.rotation = new EndpointRotation(endpoints, options.writing());
         this.login = login;
         this.readableKeys = readableKeys;
+        this.pinnedRevision = 0;
     }
 
-    private V3Calls(V3Calls origin, GrpcTransport transport) {
+    private V3Calls(V3Calls origin, GrpcTransport transport, long pinnedRevision) {
         this.transport = transport;
         this.options = origin.options;
         this.rotation = origin.rotation;
         this.login = origin.login;
         this.readableKeys = origin.readableKeys;
+        this.pinnedRevision = pinnedRevision;
+    }
+
+    /** The same for reads at one revision. Writes are rejected. */
+    V3Calls at(long revision) {
+        if (revision < 1) {
+            throw new IllegalArgumentException("revisions begin at 1: " + revision);
+        }
+        return new V3Calls(this, transport, revision);
+    }
+
+    /** The revision at which keys must be read; 0: the current one. */
+    long pinnedRevision() {
+        return pinnedRevision;
     }
 
     /** The same for range requests whose response may be too large to receive. */
     V3Calls withMaxReplyBytes(long maxBytes) {
-        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes));
+        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision);
     }
 
     /** The same for one member. */
     V3Calls via(Endpoint endpoint) {
-        return new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
+        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
+        return pinnedRevision > 0 ? member.at(pinnedRevision) : member;
     }
 
     /** The same for one member that works on all its data, and may be silent for long. */
@@ -98,6 +115,11 @@ final class V3Calls {
 
     /** Calls a method that answers with one message. */
     <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question) throws EtcdException, InterruptedException {
+        if (pinnedRevision > 0 && !rpc.isRead()) {
+            throw GrpcErrors.inWords(
+                    "revision " + pinnedRevision + " is read-only",
+                    rotation.endpoints().getFirst());
+        }
         return rotation.ask(rpc.isRead(), endpoint -> {
             if (!rpc.isRead()) {
                 confirm(endpoint);
@@ -215,7 +237,11 @@ final class V3Calls {
      */
     RangeRequest question() throws EtcdException, InterruptedException {
         ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
-        return RangeRequest.newBuilder().setKey(first.key()).setKeysOnly(true).build();
+        return RangeRequest.newBuilder()
+                .setKey(first.key())
+                .setKeysOnly(true)
+                .setRevision(pinnedRevision)
+                .build();
     }
 
     /** The current revision. The read also identifies the cluster, so a write that follows needs no other. */

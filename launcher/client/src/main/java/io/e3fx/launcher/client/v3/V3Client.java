@@ -68,10 +68,19 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         this.ownsCalls = true;
     }
 
-    private V3Client(V3Client whole, Endpoint endpoint) {
-        this.calls = whole.calls.via(endpoint);
-        this.directories = whole.directories;
+    private V3Client(V3Calls calls, Set<Key> directories) {
+        this.calls = calls;
+        this.directories = directories;
         this.ownsCalls = false;
+    }
+
+    /**
+     * A client that lists and reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision is
+     * compacted, reads fail with {@link ErrorCode#EVENT_INDEX_CLEARED}. It shares the connections of this client and ends with
+     * it.
+     */
+    public ClusterClient at(long revision) {
+        return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
     }
 
     /** The leases; ends with the client. */
@@ -100,7 +109,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     @Override
     public V3Client via(Endpoint endpoint) {
-        return new V3Client(this, endpoint);
+        return new V3Client(calls.via(endpoint), directories);
     }
 
     @Override
@@ -114,6 +123,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 mayHaveOwn
                         ? RangeRequest.newBuilder()
                                 .setKey(Pairs.bytes(path.bytes()))
+                                .setRevision(calls.pinnedRevision())
                                 .build()
                         : calls.question());
         Optional<KeyValue> own =

@@ -1,0 +1,29 @@
+package io.e3fx.app.session;
+
+/** The keys as they were at earlier revisions. Thread-safe. */
+public interface PastRevisions {
+
+    /** Whether a revision can be read. Immutable. */
+    sealed interface Availability {
+        /** It can be read until the cluster compacts it. */
+        record Available(long currentRevision) implements Availability {}
+
+        /** It was compacted; the oldest revision is the first that can still be read. */
+        record Compacted(long oldestRevision, long currentRevision) implements Availability {}
+
+        /** The cluster has not reached it. */
+        record Future(long currentRevision) implements Availability {}
+    }
+
+    /** The cluster's current revision. Blocks. */
+    Result<Long> current() throws InterruptedException;
+
+    /** Whether a positive revision can be read. Blocks. */
+    Result<Availability> availability(long revision) throws InterruptedException;
+
+    /**
+     * The keys at a positive revision. Reads report lease IDs but no TTLs, and fail if the revision is not available. Writes
+     * are rejected.
+     */
+    KeyAccess keysAt(long revision);
+}

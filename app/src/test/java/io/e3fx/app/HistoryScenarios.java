@@ -1,0 +1,278 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.value.ValuePane;
+import io.e3fx.launcher.client.AccountChange;
+import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Browsing earlier revisions and restoring deleted keys. A new member is at revision 1. */
+abstract class HistoryScenarios extends V3Window {
+
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    @Test
+    void anEarlierRevisionIsBrowsedReadOnly() {
+        curl().ask("lease/grant", "{\"ID\":\"2748\",\"TTL\":\"600\"}");
+        ask("put", "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"2748\"}".formatted(b64("/app/a"), b64("first")));
+        put("/app/a", "second");
+        put("/app/later", "new");
+        connect();
+        driver.reveal("/app/a");
+        run(AppCommand.BROWSE_REVISION);
+        driver.await("the current revision", () -> driver.shows("Not live: revision 4") && value().equals("second"));
+        assertThat(driver.shows("Version 2")).isTrue();
+
+        driver.click("#revision-previous");
+        driver.await("a step back", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
+        assertThat(FxExtension.onFx(this::rows)).doesNotContain("later");
+
+        openRevision("2");
+        driver.await("the first version", () -> value().equals("first") && rows().contains("a first"));
+        assertThat(driver.shows("Version 1") && driver.shows("Lease " + Lease.name(2748))).isTrue();
+        assertThat(driver.count("#revision-tree .ttl")).isZero();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#past-copy-value");
+        driver.await("the copy", () -> "first".equals(Clipboard.getSystemClipboard().getString()));
+
+        driver.click(".past-value #value");
+        driver.type("x");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        driver.click("#revision-tree .key-cell:selected");
+        driver.press(KeyCode.DELETE);
+        assertThat(FxExtension.onFx(this::value)).isEqualTo("first");
+        assertThat(Screenshots.windows()).hasSize(2);
+
+        openRevision("soon");
+        driver.await("the hint", () -> driver.showsPartly("Enter a whole number"));
+        openRevision("5");
+        driver.await("nothing was written", () -> driver.shows("The current revision is 4."));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void rowsOfALargeDirectoryShowTheOldValuesUntilTheRevisionIsCompacted() {
+        fill("/big/", 0, 120, "old");
+        fill("/big/", 0, 120, "new");
+        put("/big/00000", "newest");
+        connect();
+        driver.reveal("/big");
+        run(AppCommand.BROWSE_REVISION);
+        driver.await("the current revision", () -> driver.shows("Not live: revision 4"));
+        openRevision("2");
+        driver.await("the previews", () -> rows().contains("00003 old3"));
+        assertThat(FxExtension.onFx(this::rows)).doesNotContain("new");
+
+        ask("compaction", "{\"revision\":\"3\"}");
+        driver.click("#revision-tree .key-cell:selected");
+        driver.press(KeyCode.END);
+        driver.await("the message", () -> driver.shows("Revision 2 has been compacted"));
+        assertThat(driver.count("#revision-tree")).isZero();
+        driver.click("#revision-open");
+        driver.await("the oldest", () -> driver.shows("Not live: revision 3") && value().equals("new119"));
+    }
+
+    @Test
+    void aVersionAndADeletionLeadToTheirRevision() {
+        put("/app/a", "first");
+        put("/app/a", "second");
+        put("/app/gone", "last value");
+        delete("/app/gone");
+        connect();
+        driver.reveal("/app/a");
+        driver.await("the key", () -> driver.value().equals("second"));
+        run(AppCommand.HISTORY);
+        driver.click("#history-browse");
+        driver.await("the version", () -> driver.shows("Not live: revision 2") && value().equals("first"));
+        closeDialog();
+        closeDialog();
+
+        run(AppCommand.DELETED);
+        driver.click("#deleted-browse");
+        driver.await("the tree", () -> driver.shows("Not live: revision 4") && rows().contains("gone last value"));
+    }
+
+    @Test
+    void aDeletionOrSomeOfItsKeysAreRestoredAndNothingIsOverwritten() {
+        fill("/jobs/", 0, 12, "job");
+        put("/app/a", "1");
+        delete("/jobs/");
+        delete("/app/");
+        connect();
+        run(AppCommand.DELETED);
+        driver.await("the newest", () -> driver.shows("Revision 5: 1 key\n/app/a") && value().equals("1"));
+        assertThat(driver.shows("Revision 4: 12 keys\n/jobs/000\u2026")).isTrue();
+        driver.click("#deleted-filter");
+        driver.type("0001");
+        driver.await("the matches", () -> driver.showsPartly("Revision 4: 3 of 12 keys"));
+        driver.robot().clickOn(driver.label("/jobs/00011"));
+        driver.await("the preview", () -> value().equals("job11") && driver.shows("Restore all 3 listed keys"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.await("one key", () -> driver.isInTree("/jobs"));
+        assertThat(get("/jobs/00011")).isEqualTo("job11");
+        assertThat(count("/jobs/")).isEqualTo(1);
+
+        run(AppCommand.DELETED);
+        driver.await("the rest", () -> driver.showsPartly("Revision 4: 11 keys"));
+        driver.press(KeyCode.DOWN);
+        driver.await("the deletion", () -> driver.shows("Restore 11 keys"));
+        put("/jobs/00003", "theirs");
+        driver.click("#dialog-action");
+        driver.await("the report", () -> driver.showsToast("10 of 11 done"));
+        assertThat(count("/jobs/")).isEqualTo(12);
+        assertThat(get("/jobs/00003") + get("/jobs/00004") + get("/app/a")).isEqualTo("theirsjob4");
+    }
+
+    @Test
+    void nothingIsRestoredAfterTheValuesWereCompacted() {
+        put("/old/a", "1");
+        delete("/old/");
+        connect();
+        run(AppCommand.DELETED);
+        driver.await("the preview", () -> value().equals("1"));
+        ask("compaction", "{\"revision\":\"3\"}");
+        driver.click("#dialog-action");
+        driver.await("the reason", () -> driver.showsPartly("Nothing was restored. The revision has been compacted"));
+        assertThat(count("/old/")).isZero();
+    }
+
+    @Test
+    void aUserWithLimitedRolesBrowsesAndRestoresTheirKeys() throws Exception {
+        put("/app/mine/a", "mine");
+        put("/app/secret", "secret");
+        delete("/app/");
+        Credentials ann = new Credentials("ann", "pass");
+        Accounts accounts;
+        try (V3Client root = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults())) {
+            Permission mine = new Permission(new Permission.Keys.Prefix(Bytes.of("/app/mine/")), Permission.Access.READ_WRITE);
+            for (AccountChange change : List.of(
+                    new AccountChange.AddRole("mine"),
+                    new AccountChange.Allow("mine", mine),
+                    new AccountChange.AddUser(ann),
+                    new AccountChange.GrantRole("ann", "mine"))) {
+                root.accounts().apply(change);
+            }
+            accounts = root.accounts().read();
+        }
+        curl().ask("auth/user/add", "{\"name\":\"root\",\"password\":\"r\"}");
+        curl().ask("auth/role/add", "{\"name\":\"root\"}");
+        curl().ask("auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+        curl().ask("auth/enable", "{}");
+        open(ClusterAccess.of(Endpoint.parseList(member.url()))
+                .with(ApiVersion.V3)
+                .as(ann, accounts));
+        run(AppCommand.DELETED);
+        driver.await("her key", () -> driver.shows("Revision 4: 1 key\n/app/mine/a") && value().equals("mine"));
+        driver.click("#deleted-browse");
+        driver.await("her tree", () -> rows().contains("a mine"));
+        assertThat(FxExtension.onFx(this::rows)).doesNotContain("secret");
+        closeDialog();
+        driver.click("#dialog-action");
+        driver.await("the restored key", () -> driver.value().equals("mine"));
+    }
+
+    @Test
+    @Tag("long")
+    void aDeletionOf50000KeysIsRestoredCompletely() {
+        String value = "v".repeat(400);
+        for (int first = 0; first < 50_000; first += 125) {
+            fill("/many/", first, 125, value);
+        }
+        delete("/many/");
+        connect();
+        run(AppCommand.DELETED);
+        driver.await("the deletion", LONG, () -> driver.showsPartly("Revision 402: 50,000 keys"));
+        driver.click("#deleted-keys");
+        driver.await("one key", () -> driver.shows("Restore 1 key"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.await("all keys", () -> driver.shows("Restore 50,000 keys"));
+        driver.click("#deleted-keys");
+        driver.click("#deleted-restore-all");
+        driver.await("the report", LONG, () -> driver.showsToast("50,000 of 50,000 done"));
+        assertThat(count("/many/")).isEqualTo(50_000);
+        assertThat(get("/many/49999")).isEqualTo(value + 49_999);
+    }
+
+    private void run(AppCommand command) {
+        driver.robot().interact(() -> driver.workspace().run(command));
+    }
+
+    private void closeDialog() {
+        driver.robot().interact(() -> Screenshots.windows().getLast().hide());
+    }
+
+    private void openRevision(String typed) {
+        driver.click("#revision");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(typed);
+        driver.press(KeyCode.ENTER);
+    }
+
+    /** The value in the topmost dialog; empty while it shows none. */
+    private String value() {
+        return Screenshots.windows().getLast().getScene().getRoot().lookup(".past-value .value-pane")
+                                instanceof ValuePane pane
+                        && pane.getParent().isVisible()
+                ? pane.valueProperty().get().text()
+                : "";
+    }
+
+    /** The names and previews in the tree of the earlier revision. */
+    private String rows() {
+        return driver.robot().lookup("#revision-tree .key-cell").queryAll().stream()
+                .filter(Node::isVisible)
+                .map(cell -> ((Label) cell.lookup(".key-name")).getText() + " "
+                        + ((Label) cell.lookup(".key-preview")).getText())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Writes numbered keys in one revision. */
+    private void fill(String prefix, int first, int count, String value) {
+        String puts = IntStream.range(first, first + count)
+                .mapToObj(i -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"
+                        .formatted(b64("%s%05d".formatted(prefix, i)), b64(value + i)))
+                .collect(Collectors.joining(","));
+        assertThat(ask("txn", "{\"success\":[" + puts + "]}")).contains("\"succeeded\":true");
+    }
+
+    private void delete(String prefix) {
+        ask("deleterange", "{" + range(prefix) + "}");
+    }
+
+    private int count(String prefix) {
+        String response = ask("range", "{" + range(prefix) + ",\"count_only\":true}");
+        return response.contains("\"count\"")
+                ? Integer.parseInt(response.replaceAll("(?s).*\"count\":\"(\\d+)\".*", "$1"))
+                : 0;
+    }
+
+    private static String range(String prefix) {
+        return "\"key\":\"%s\",\"range_end\":\"%s\"".formatted(b64(prefix), b64(prefix + "~"));
+    }
+
+    private static String b64(String text) {
+        return V3Curl.base64(text);
+    }
+}

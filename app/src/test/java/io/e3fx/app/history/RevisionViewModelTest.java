@@ -1,0 +1,135 @@
+package io.e3fx.app.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.app.history.RevisionViewModel.State;
+import io.e3fx.app.keys.KeyTreeViewModel;
+import io.e3fx.launcher.client.Key;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RevisionViewModelTest {
+
+    private static final Key DIRECTORY = Key.of("/d");
+    private static final Key KEY = Key.of("/d/a");
+
+    private final FakeRevisions revisions = new FakeRevisions();
+    private final Queue<Runnable> work = new ArrayDeque<>();
+    private final RevisionViewModel model = new RevisionViewModel(
+            revisions, Key.ROOT, KEY, new Background(work::add, new FxMailbox(Runnable::run)), Object::toString);
+
+    @BeforeEach
+    void addRevisions() {
+        revisions.add(Map.of("/d/a", "first", "/e/b", "1"));
+        revisions.add(Map.of("/e/b", "1"));
+        revisions.add(Map.of("/d/a", "third", "/e/b", "1"));
+    }
+
+    @Test
+    void theSelectionAndOpenDirectoriesSurviveARevisionThatLacksThem() {
+        open(0);
+        assertThat(model.stateProperty().get().revision()).isEqualTo(3);
+        assertThat(value()).isEqualTo("third");
+        step(-1);
+        assertThat(tree().treeProperty().get().entry(DIRECTORY)).isEmpty();
+        assertThat(model.valueProperty().get()).isEqualTo(new PastValue.Missing(KEY));
+        step(-1);
+        assertThat(tree().openDirectories()).containsExactly(Key.ROOT, DIRECTORY);
+        assertThat(value()).isEqualTo("first");
+    }
+
+    @Test
+    void aCollapsedDirectoryIsNotReadAgain() {
+        open(3);
+        tree().close(DIRECTORY);
+        open(1);
+        assertThat(tree().treeProperty().get().loadedDirectories()).containsExactly(Key.ROOT);
+        assertThat(model.valueProperty().get()).isEqualTo(new PastValue.None());
+    }
+
+    @Test
+    void onlyTheLastOfSeveralStepsIsRead() {
+        open(3);
+        revisions.batches().clear();
+        model.step(-1);
+        step(-1);
+        assertThat(revisions.batches()).containsExactly("1@1");
+    }
+
+    @Test
+    void anUnavailableRevisionNamesTheNearestAvailableOne() {
+        revisions.compact(2);
+        open(1);
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 2));
+        open(4);
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Future(4, 3));
+    }
+
+    @Test
+    void aCompactionIsReportedWhenADirectoryIsOpened() {
+        open(1);
+        revisions.compact(3);
+        tree().open(Key.of("/e"));
+        finish();
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 3));
+    }
+
+    @Test
+    void aCompactionIsReportedWhenAValueIsRead() {
+        open(1);
+        tree().select(Optional.empty());
+        revisions.compact(2);
+        tree().select(Optional.of(KEY));
+        finish();
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 2));
+        assertThat(model.valueProperty().get()).isEqualTo(new PastValue.None());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1234567", " 1,234,567 ", "1.234.567", "1\u202f234\u202f567"})
+    void aRevisionMayBeTypedAsItIsDisplayed(String typed) {
+        assertThat(RevisionViewModel.parse(typed)).hasValue(1_234_567);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "-3", "1.5", "1.50", "abc", "99999999999999999999"})
+    void otherTextIsNoRevision(String typed) {
+        assertThat(RevisionViewModel.parse(typed)).isEmpty();
+    }
+
+    private void open(long revision) {
+        model.open(revision);
+        finish();
+    }
+
+    private void step(int delta) {
+        model.step(delta);
+        finish();
+    }
+
+    private void finish() {
+        while (!work.isEmpty()) {
+            work.remove().run();
+        }
+    }
+
+    private KeyTreeViewModel tree() {
+        return ((State.Shown) model.stateProperty().get()).tree();
+    }
+
+    private String value() {
+        return ((PastValue.Found) model.valueProperty().get())
+                .node()
+                .value()
+                .orElseThrow()
+                .text();
+    }
+}

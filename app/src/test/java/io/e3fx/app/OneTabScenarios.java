@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.operations.WriteForm;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -136,6 +137,30 @@ abstract class OneTabScenarios extends V3Window {
         run(AppCommand.WRITE);
         driver.await("the dialog", () -> driver.shows("Mod revision equals"));
         assertNoV2Words();
+    }
+
+    @Test
+    void aRecursiveDeleteWithConditionsIsPreviewedAndKeepsLaterKeys() {
+        put("/d/previewed", "1");
+        connectByAddress();
+        driver.await("its row", () -> driver.isInTree("/d"));
+        run(AppCommand.WRITE);
+        driver.await("the dialog", () -> driver.isUsable("#write-method"));
+        FxExtension.onFx(() -> {
+            driver.robot().lookup("#write-method").queryComboBox().setValue(WriteForm.Method.DELETE);
+            driver.robot().lookup("#write-key").queryTextInputControl().setText("/d");
+            return true;
+        });
+        driver.click("#write-recursive");
+        driver.click("Send");
+        driver.await("the preview", () -> driver.shows("Delete one key"));
+
+        put("/d/later", "2");
+        driver.click("Delete one key");
+
+        driver.await("the report", () -> driver.showsPartly("1 of 2 done") || driver.showsToast("1 of 2 done"));
+        driver.reveal("/d/later");
+        driver.await("the later key", () -> driver.value().equals("2"));
     }
 
     private void assertNoV2Words() {

@@ -78,6 +78,8 @@ final class WriteDialog extends RequestDialog {
         prevExist.setValue(PrevExist.ANY);
         prevExist.setConverter(new ChoiceNames<>(page.context().texts(), "write.prevExist."));
         key.setText(path.toString());
+        method.setId("write-method");
+        recursive.setId("write-recursive");
         key.setId("write-key");
         value.setId("write-value");
         value.setPrefRowCount(3);

@@ -220,6 +220,23 @@ abstract class V3WritesIT {
     }
 
     @Test
+    void aDirectoryDeleteIsNotCreditedWithTheDeleteOfAKeyThatItWouldHaveKept() throws Exception {
+        curl.put("/d/1", "v");
+        DeletionRun previewed = deletion("/d");
+        curl.put("/d/1", "theirs");
+        proxy.interceptRequests(bytes -> {
+            if (!bytes.contains("/d/") || curl.get("/d/1").isEmpty()) {
+                return CuttableProxy.Fate.FORWARD;
+            }
+            curl.ask("kv/deleterange", "{\"key\":\"L2QvMQ==\"}");
+            return CuttableProxy.Fate.DROP;
+        });
+
+        assertThat(previewed.run(MONITOR).doneCount()).isZero();
+        assertThat(keys.keeper().journal().entries()).isEmpty();
+    }
+
+    @Test
     void aDirectoryDeleteKeepsKeysWrittenAfterThePreview() throws Exception {
         long lease = putLeased("/d", "/d/1", "/d/sub/2", "/d/modified");
         DeletionRun previewed = deletion("/d");

@@ -3,7 +3,6 @@ package io.e3fx.launcher.client.v3;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
@@ -91,9 +90,8 @@ final class Transaction {
     private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
         if (part.write() instanceof Write.DeleteTree tree) {
             long maxRevision = tree.maxRevision().orElse(after);
-            return isEmpty(part, maxRevision, after)
-                    ? newest + 1
-                    : bisect(after, newest, revision -> isEmpty(part, maxRevision, revision));
+            Probe isGone = revision -> isEmpty(part, range(revision).setMaxCreateRevision(maxRevision));
+            return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
         }
         if (modRevision(part, after) != 0) {
             return bisect(after, newest, revision -> {
@@ -151,11 +149,13 @@ final class Transaction {
         Iterator<RangeResponse> responses = RevisionReads.all(calls, requests).iterator();
         List<Optional<KeyValue>> found = new ArrayList<>();
         for (TxnPart part : parts) {
-            if (part.isTree()) {
-                if (!isEmpty(part, 0, revision)) {
+            if (part.write() instanceof Write.DeleteTree tree) {
+                long maxRevision = tree.maxRevision().orElse(revision);
+                if (!isEmpty(part, range(revision))
+                        || !isEmpty(part, range(revision - 1).setMinModRevision(maxRevision + 1))) {
                     return Optional.empty();
                 }
-                found.add(isEmpty(part, 0, revision - 1) ? Optional.empty() : SOME_KEYS);
+                found.add(isEmpty(part, range(revision - 1)) ? Optional.empty() : SOME_KEYS);
             } else {
                 Optional<KeyValue> before = first(responses.next());
                 if (!part.holds(before) || !first(responses.next()).equals(part.after(before, revision))) {
@@ -167,21 +167,16 @@ final class Transaction {
         return Optional.of(found);
     }
 
-    /** Whether a directory has no keys at a revision; if the maximum is not 0, none that were created up to it. */
-    private boolean isEmpty(TxnPart tree, long maxCreateRevision, long revision)
-            throws EtcdException, InterruptedException {
-        List<RangeRequest> requests = new ArrayList<>();
-        for (RequestOp operation : tree.operations()) {
-            DeleteRangeRequest range = operation.getRequestDeleteRange();
-            requests.add(RangeRequest.newBuilder()
-                    .setKey(range.getKey())
-                    .setRangeEnd(range.getRangeEnd())
-                    .setRevision(revision)
-                    .setMaxCreateRevision(maxCreateRevision)
-                    .setKeysOnly(true)
-                    .setLimit(1)
-                    .build());
-        }
+    /** Whether a directory has no keys that pass the filters of this request. */
+    private boolean isEmpty(TxnPart tree, RangeRequest.Builder request) throws EtcdException, InterruptedException {
+        List<RangeRequest> requests = tree.operations().stream()
+                .map(RequestOp::getRequestDeleteRange)
+                .map(range -> request.setKey(range.getKey())
+                        .setRangeEnd(range.getRangeEnd())
+                        .setKeysOnly(true)
+                        .setLimit(1)
+                        .build())
+                .toList();
         return RevisionReads.all(calls, requests).stream().allMatch(response -> response.getKvsCount() == 0);
     }
 
@@ -194,7 +189,11 @@ final class Transaction {
     }
 
     private static RangeRequest.Builder at(TxnPart part, long revision) {
-        return RangeRequest.newBuilder().setKey(part.key()).setRevision(revision);
+        return range(revision).setKey(part.key());
+    }
+
+    private static RangeRequest.Builder range(long revision) {
+        return RangeRequest.newBuilder().setRevision(revision);
     }
 
     private static Optional<KeyValue> previous(TxnPart part, Iterator<ResponseOp> responses) {

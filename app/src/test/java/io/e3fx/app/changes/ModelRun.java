@@ -1,0 +1,334 @@
+package io.e3fx.app.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.Journal.Direction;
+import io.e3fx.app.changes.ModelCluster.Entry;
+import io.e3fx.app.changes.ModelOracle.Edit;
+import io.e3fx.app.changes.ModelOracle.Verdict;
+import io.e3fx.app.changes.TaskLabel.Activity;
+import io.e3fx.app.operations.DeletionRun;
+import io.e3fx.app.operations.OnExisting;
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.operations.Transfer;
+import io.e3fx.app.operations.TransferPlan;
+import io.e3fx.app.operations.TransferRun;
+import io.e3fx.app.operations.TransferSurvey;
+import io.e3fx.app.operations.TtlRun;
+import io.e3fx.app.session.GroupWrite;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** One seed of the model test: random operations and undos in a directory of its own. */
+final class ModelRun {
+
+    private static final int OPERATIONS = 20;
+    private static final long LEASE_SECONDS = 120;
+    private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
+    private static final List<String> NAMES = List.of("/1", "/2", "/3", "/4", "/sub/1", "/sub/2", "/sub/3");
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+    private static final InstantSource CLOCK = InstantSource.system();
+
+    /**
+     * An operation after its preview.
+     *
+     * @param asked the groups of edits that the user has confirmed
+     * @param countsGroups false if a step of the report may be a whole directory
+     */
+    private record Operation(String name, List<List<Edit>> asked, boolean countsGroups, Function<KeyAccess, Job> job) {}
+
+    /** The groups that a journal entry may have, and the revision of its preview. */
+    private record Recorded(List<List<Edit>> groups, long revision) {}
+
+    private final Random random;
+    private final String root;
+    private final Session session;
+    private final ModelCluster cluster;
+    private final ModelFaults faults;
+    private final ModelOracle oracle;
+    private final JournaledKeys keys;
+    private final List<Long> leases = new ArrayList<>();
+    private final Set<Long> foreignRevisions = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Recorded> recorded = new HashMap<>();
+    private final List<String> log = new ArrayList<>();
+    private int valueCount;
+
+    ModelRun(long seed, Session session, ModelCluster cluster, ModelFaults faults) {
+        this.random = new Random(new SplittableRandom(seed).nextLong());
+        this.root = "/seed" + seed;
+        this.session = session;
+        this.cluster = cluster;
+        this.faults = faults;
+        this.oracle = new ModelOracle(cluster, root);
+        JournalLimits limits = JournalLimits.defaults();
+        this.keys = new JournaledKeys(
+                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+    }
+
+    /** The operations so far, with their faults and reports. */
+    List<String> log() {
+        return log;
+    }
+
+    void run() throws InterruptedException {
+        leases.addAll(List.of(cluster.grant(LEASE_SECONDS), cluster.grant(LEASE_SECONDS)));
+        for (int i = 0; i < OPERATIONS; i++) {
+            leases.forEach(cluster::keepAlive);
+            while (cluster.snapshot(root, 0).keys().size() < 6) {
+                IntStream.range(0, 5).forEach(_ -> foreignPut(randomKey()).run());
+            }
+            if (random.nextInt(25) == 0) {
+                cluster.revoke(leases.set(0, cluster.grant(LEASE_SECONDS)));
+                foreignRevisions.add(cluster.put("/barrier", "", 0));
+            }
+            switch (random.nextInt(10)) {
+                case 0, 1, 2 -> take(Direction.UNDO);
+                case 3 -> take(Direction.REDO);
+                default -> operate();
+            }
+        }
+        leases.forEach(cluster::revoke);
+    }
+
+    private void operate() throws InterruptedException {
+        long revision = cluster.revision();
+        Map<String, Entry> shown = cluster.snapshot(root, revision).keys();
+        if (shown.isEmpty()) {
+            return;
+        }
+        String key = pick(List.copyOf(shown.keySet()));
+        String directory = key.substring(0, root.length() + 2);
+        Operation operation = switch (random.nextInt(8)) {
+            case 0, 1 -> transfer(Transfer.Kind.MOVE, directory, shown);
+            case 2 -> transfer(Transfer.Kind.COPY, directory, shown);
+            case 3 -> transfer(Transfer.Kind.MOVE, key, shown);
+            case 4, 5 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
+            case 6 -> save(key, shown);
+            default -> setTtl(key, shown);
+        };
+        JournaledKeys.Together together = keys.together(new TaskLabel(Activity.MOVE, operation.name()));
+        Verdict verdict = execute(operation, together, revision);
+        for (List<Edit> group : verdict.left()) {
+            assertThat(group.stream().map(Edit::key))
+                    .as("a group is left only because of a conflict")
+                    .anyMatch(verdict.disturbed()::contains);
+        }
+        List<List<Edit>> groups = new ArrayList<>(verdict.applied());
+        groups.addAll(verdict.preempted());
+        recorded.put(together.number(), new Recorded(groups, revision));
+    }
+
+    private void take(Direction direction) {
+        Journal journal = keys.keeper().journal();
+        Optional<JournalEntry> entry = direction == Direction.UNDO ? journal.nextUndo() : journal.nextRedo();
+        if (entry.isEmpty()) {
+            return;
+        }
+        Recorded original = recorded.get(entry.get().number());
+        List<List<Edit>> asked = original.groups().stream()
+                .map(group -> group.stream()
+                        .map(edit -> direction == Direction.UNDO ? edit.inverse() : edit)
+                        .toList())
+                .toList();
+        Operation operation = new Operation(
+                direction + " of " + entry.get().label().subject(),
+                asked,
+                true,
+                _ -> new UndoRun(keys.persistent(() -> false), entry.get(), direction));
+        Verdict verdict = execute(operation, keys, cluster.revision());
+        if (foreignRevisions.stream().allMatch(revision -> revision <= original.revision())) {
+            assertThat(verdict.left()).as("nobody has interfered").isEmpty();
+        }
+    }
+
+    /** Runs an operation beside a fault and the other client, and compares its report with the cluster. */
+    private Verdict execute(Operation operation, KeyAccess access, long previewRevision) {
+        List<String> involved = operation.asked().stream()
+                .flatMap(List::stream)
+                .map(Edit::key)
+                .toList();
+        ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
+        // etcd cannot guard a create against a key that came and went, so a delayed one would be applied after a delete.
+        boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
+        if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
+            foreignWrite(involved, true).run();
+        }
+        Runnable meanwhile = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
+        // A TTL task reads its keys first, and a write before that would be a different operation.
+        int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
+        faults.arm(fault, root, skipped, () -> {
+            foreignRevisions.add(cluster.put("/barrier", "", 0));
+            meanwhile.run();
+        });
+        log.add(operation.name() + " with " + fault);
+        TaskReport report =
+                operation.job().apply(access.persistent(() -> false)).run(new Unwatched());
+        faults.disarm();
+        log.add("  %d of %d done, left: %s"
+                .formatted(
+                        report.doneCount(),
+                        report.totalCount(),
+                        report.failures().stream()
+                                .map(failure -> failure.getClass().getSimpleName() + " " + failure.key())
+                                .toList()));
+        Verdict verdict = oracle.judge(operation.asked(), previewRevision, foreignRevisions);
+        checkReport(report, verdict, operation.countsGroups());
+        return verdict;
+    }
+
+    private static void checkReport(TaskReport report, Verdict verdict, boolean countsGroups) {
+        int applied = verdict.applied().size();
+        int possible = applied + verdict.preempted().size();
+        assertThat(report.end()).isEqualTo(TaskReport.End.COMPLETE);
+        assertThat(report.failures()).as("outcomes are resolved").noneMatch(TaskFailure.Unknown.class::isInstance);
+        boolean isOneStep = !countsGroups && report.totalCount() == 1;
+        assertThat(report.doneCount())
+                .as("steps reported as done")
+                .isBetween(isOneStep ? Math.min(1, applied) : applied, possible);
+        assertThat(report.failures().isEmpty()).isEqualTo(report.doneCount() == report.totalCount());
+        Set<String> failed = report.failures().stream()
+                .map(failure -> failure.key().text())
+                .collect(Collectors.toSet());
+        assertThat(verdict.applied().stream().flatMap(List::stream).map(Edit::key))
+                .as("keys reported as left")
+                .noneMatch(key -> failed.contains(key) && !verdict.disturbed().contains(key));
+    }
+
+    private Operation transfer(Transfer.Kind kind, String source, Map<String, Entry> shown) {
+        String target = source;
+        while (target.equals(source)) {
+            target = shown.containsKey(source) ? randomKey() : root + pick(DIRECTORIES);
+        }
+        OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
+        List<List<Edit>> asked = new ArrayList<>();
+        for (String key : atOrBelow(source, shown)) {
+            String moved = target + key.substring(source.length());
+            Optional<Entry> entry = Optional.of(shown.get(key));
+            Optional<Entry> there = Optional.ofNullable(shown.get(moved));
+            if (there.isPresent() && (onExisting == OnExisting.SKIP || (kind == Transfer.Kind.COPY && there.equals(entry)))) {
+                continue;
+            }
+            Edit put = new Edit(moved, there, entry);
+            Edit delete = new Edit(key, entry, Optional.empty());
+            asked.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
+        }
+        var survey = new TransferSurvey(keys, LIMITS, CLOCK)
+                .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
+        TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
+        return new Operation(
+                kind + " " + source + " to " + target + ", " + onExisting,
+                asked,
+                true,
+                access -> new TransferRun(access, plan, onExisting, LIMITS, CLOCK));
+    }
+
+    private Operation delete(String path, Map<String, Entry> shown) throws InterruptedException {
+        OptionalLong revision = ((Result.Done<OptionalLong>) session.revision()).value();
+        KeyNode node = read(path);
+        List<List<Edit>> asked = atOrBelow(path, shown).stream()
+                .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
+                .toList();
+        return new Operation(
+                "DELETE " + path, asked, false, access -> new DeletionRun(access, List.of(node), revision, LIMITS));
+    }
+
+    /** A save of the editor, or a new key with a TTL. */
+    private Operation save(String key, Map<String, Entry> shown) {
+        String free = randomKey();
+        String value = "app" + valueCount++;
+        boolean isNew = !shown.containsKey(free);
+        Edit edit = isNew
+                ? new Edit(free, Optional.empty(), Optional.of(new Entry(value, ModelOracle.NEW_LEASE)))
+                : new Edit(
+                        key,
+                        Optional.of(shown.get(key)),
+                        Optional.of(new Entry(value, shown.get(key).lease())));
+        long modRevision = read(key).modifiedIndex();
+        return new Operation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
+            WriteResult result = isNew
+                    ? access.create(Key.of(free), Bytes.of(value), new Ttl.Seconds(3600))
+                    : access.save(Key.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
+            List<TaskFailure> failures = result instanceof WriteResult.Done
+                    ? List.of()
+                    : List.of(MutationTask.failure(
+                            new GroupWrite(0, new Write.Delete(Key.of(edit.key())), result), Optional.empty()));
+            return new TaskReport(1 - failures.size(), 1, failures, TaskReport.End.COMPLETE);
+        });
+    }
+
+    private Operation setTtl(String key, Map<String, Entry> shown) {
+        Entry entry = shown.get(key);
+        Edit edit = new Edit(key, Optional.of(entry), Optional.of(new Entry(entry.value(), ModelOracle.NEW_LEASE)));
+        TtlRun.Notice notice = pick(List.of(TtlRun.Notice.values()));
+        TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
+        return new Operation(
+                "TTL " + key,
+                List.of(List.of(edit)),
+                true,
+                access -> new TtlRun(access, List.of(Key.of(key)), change, notice, LIMITS, CLOCK));
+    }
+
+    /** A write of the other client, usually at or beside a key of the operation. It is drawn now and sent later. */
+    private Runnable foreignWrite(List<String> involved, boolean mayDelete) {
+        String near = involved.isEmpty() ? randomKey() : pick(involved);
+        String key = random.nextBoolean() ? near : near.substring(0, root.length() + 2) + pick(NAMES);
+        return mayDelete && random.nextInt(3) == 0 ? () -> foreignRevisions.add(cluster.delete(key)) : foreignPut(key);
+    }
+
+    private Runnable foreignPut(String key) {
+        String value = "other" + valueCount++;
+        long lease = random.nextBoolean() ? pick(leases) : 0;
+        return () -> foreignRevisions.add(cluster.put(key, value, lease));
+    }
+
+    private KeyNode read(String path) {
+        return ((ReadResult.Found) keys.read(Key.of(path))).node();
+    }
+
+    private String randomKey() {
+        return root + pick(DIRECTORIES) + pick(NAMES);
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private static List<String> atOrBelow(String path, Map<String, Entry> shown) {
+        return shown.keySet().stream()
+                .filter(key -> key.equals(path) || key.startsWith(path + "/"))
+                .toList();
+    }
+
+    private static final class Unwatched implements Job.Monitor {
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public void progress(int doneCount, int totalCount) {}
+    }
+}

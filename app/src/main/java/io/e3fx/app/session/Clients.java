@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.connect.ClusterClients;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.util.List;
@@ -14,10 +15,7 @@ final class Clients {
 
     /** A client of the API that the access names. */
     static ClusterClient open(ClusterAccess access, ClientOptions options) {
-        return switch (access.api()) {
-            case V2 -> v2(access.endpoints(), options);
-            case V3 -> v3(access.endpoints(), options);
-        };
+        return ClusterClients.open(access.api(), access.endpoints(), options);
     }
 
     /** A client of the v2 API, which also sends any other HTTP/1.1 request. */

@@ -6,8 +6,7 @@ import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.connect.ClusterClients;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
             throws EtcdException, IOException, InterruptedException {
         Optional<Endpoint> leader = Optional.empty();
         List<Endpoint> followers = new ArrayList<>();
-        try (ClusterClient client = client(api, endpoints)) {
+        try (ClusterClient client = ClusterClients.open(api, endpoints, ClientOptions.defaults())) {
             for (Endpoint endpoint : endpoints) {
                 if (endpoint.isSecure()) {
                     throw new IOException(endpoint + ": only endpoints without TLS are measured");
@@ -58,13 +57,6 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
         return switch (api) {
             case V2 -> new MeasuredV2(leading, follower);
             case V3 -> new MeasuredV3(leading, follower);
-        };
-    }
-
-    private static ClusterClient client(ApiVersion api, List<Endpoint> endpoints) {
-        return switch (api) {
-            case V2 -> new V2Client(endpoints);
-            case V3 -> new V3Client(endpoints, ClientOptions.defaults());
         };
     }
 

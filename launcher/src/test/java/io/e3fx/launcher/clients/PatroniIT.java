@@ -3,19 +3,22 @@ package io.e3fx.launcher.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.http.GatewayClient;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -86,12 +89,14 @@ class PatroniIT {
 
     /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
     private void awaitIdle(Scene scene) throws Exception {
-        Map<List<String>, Long> firstSeenNanos = new HashMap<>();
-        JsonObject all = JsonObject.EMPTY.withBytes("key", new byte[1]).withBytes("range_end", new byte[1]);
-        try (var v3 = new GatewayClient(scene.cluster().endpoints(), ClientOptions.defaults())) {
+        Map<List<ByteString>, Long> firstSeenNanos = new HashMap<>();
+        ByteString zero = ByteString.copyFrom(new byte[1]);
+        RangeRequest all =
+                RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
+        try (var v3 = new V3Client(scene.cluster().endpoints(), ClientOptions.defaults())) {
             took("idle", ClusterFixture.PATIENCE, () -> {
-                List<String> values = v3.ask("kv/range", all).objects("kvs").stream()
-                        .map(pair -> pair.text("value"))
+                List<ByteString> values = v3.calls().ask(V3Method.RANGE, all).value().getKvsList().stream()
+                        .map(KeyValue::getValue)
                         .toList();
                 long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
                 return System.nanoTime() - since > IDLE.toNanos();

@@ -34,7 +34,7 @@ public record ClientOptions(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                (_, _, _) -> {},
+                RequestListener.NONE,
                 Optional.empty(),
                 WriteRule.ALLOWED,
                 '/');

@@ -2,7 +2,10 @@ package io.e3fx.launcher.client;
 
 import java.io.EOFException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
@@ -18,14 +21,18 @@ public final class FailureText {
     /** A failure in a few words, for people. */
     public static String of(Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
-            if (t instanceof UnresolvedAddressException) {
+            if (t instanceof UnresolvedAddressException || t instanceof UnknownHostException) {
                 return UNKNOWN_HOST;
             }
         }
         return switch (failure) {
             case HttpConnectTimeoutException _ -> "no connection in time";
+            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "no connection in time";
             case SSLHandshakeException e -> "no TLS: " + tlsProblem(text(e));
-            case ConnectException e -> Optional.ofNullable(e.getMessage()).orElse("connection refused");
+            case ConnectException e ->
+                e.getMessage() == null || e.getMessage().startsWith("Connection refused")
+                        ? "connection refused"
+                        : text(e);
             default -> isCut(failure) ? "the connection was closed before the answer was complete" : text(failure);
         };
     }
@@ -43,6 +50,7 @@ public final class FailureText {
     public static boolean isCut(Throwable failure) {
         String message = text(failure);
         return failure instanceof EOFException
+                || failure instanceof ClosedChannelException
                 || failure.getCause() instanceof EOFException
                 || message.contains("received no bytes")
                 || message.contains("EOF reached")

@@ -10,6 +10,9 @@ import java.util.Optional;
 @FunctionalInterface
 public interface RequestListener {
 
+    /** Ignores all requests, so a transport need not render their bodies. */
+    RequestListener NONE = (_, _, _) -> {};
+
     /**
      * One request. Credentials are not part of it.
      *

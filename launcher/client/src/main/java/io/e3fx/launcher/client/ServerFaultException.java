@@ -19,7 +19,12 @@ public final class ServerFaultException extends IOException {
 
     /** In the words of the API. */
     public ServerFaultException(EtcdError error) {
-        super(error.toString());
+        this(error, error.toString());
+    }
+
+    /** The same with another message, for the v3 API, which has no error codes to show. */
+    public ServerFaultException(EtcdError error, String problem) {
+        super(problem);
         this.status = error.httpStatus();
         this.lacksQuorum = error.is(ErrorCode.RAFT_INTERNAL);
     }

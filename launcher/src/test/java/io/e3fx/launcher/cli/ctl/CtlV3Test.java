@@ -2,32 +2,60 @@ package io.e3fx.launcher.cli.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.FakeMember;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import io.e3fx.launcher.cluster.FreePorts;
+import io.e3fx.messages.AuthenticateResponse;
+import io.e3fx.messages.ClusterProto;
+import io.e3fx.messages.Event;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.KvProto;
+import io.e3fx.messages.LeaseKeepAliveResponse;
+import io.e3fx.messages.LeaseProto;
+import io.e3fx.messages.MessageJson;
+import io.e3fx.messages.PutResponse;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.TxnResponse;
+import io.e3fx.messages.WatchProto;
+import io.e3fx.messages.WatchResponse;
+import io.grpc.Status;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What ctl asks the gateway with ETCDCTL_API=3, and what it prints; the comparison with etcdctl has all commands. */
+/** What ctl requests with ETCDCTL_API=3, and what it prints; the comparison with etcdctl has all commands. */
 class CtlV3Test {
 
-    private static final String HEADER =
-            "\"header\":{\"cluster_id\":\"14841639068965178418\",\"member_id\":\"10276657743932975437\","
-                    + "\"revision\":\"7\",\"raft_term\":\"2\"}";
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
+            .setClusterId(Long.parseUnsignedLong("14841639068965178418"))
+            .setMemberId(Long.parseUnsignedLong("10276657743932975437"))
+            .setRevision(7)
+            .setRaftTerm(2)
+            .build();
 
-    private FakeMember member;
-    private volatile String answer = "{" + HEADER + "}";
+    private static final Status STOPPED = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
+
+    private FakeGrpcMember member;
+    private FakeGrpcMember second;
 
     @BeforeEach
     void start() throws IOException {
-        member = new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", "", answer));
+        member = new FakeGrpcMember();
+        second = new FakeGrpcMember();
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
+        second.close();
         member.close();
     }
 
@@ -35,30 +63,38 @@ class CtlV3Test {
     @CsvSource(
             delimiter = '|',
             value = {
-                "put a b                | kv/put         | {'key':'YQ==','value':'Yg=='}",
-                "put a --ignore-value   | kv/put         | {'key':'YQ==','ignore_value':true}",
-                "put a b --lease=ff     | kv/put         | {'key':'YQ==','value':'Yg==','lease':255}",
-                "del a --prefix         | kv/deleterange | {'key':'YQ==','range_end':'Yg=='}",
-                "del a b                | kv/deleterange | {'key':'YQ==','range_end':'Yg=='}",
-                "del a --from-key       | kv/deleterange | {'key':'YQ==','range_end':'AA=='}",
-                "lease grant 60         | lease/grant    | {'TTL':'60'}",
-                "member remove bd0      | cluster/member/remove | {'ID':'3024'}",
-                "compaction 5 --physical | kv/compaction | {'revision':'5','physical':true}"
+                "put a b                 | KV/Put               | {'key':'YQ==','value':'Yg=='}",
+                "put a --ignore-value    | KV/Put               | {'key':'YQ==','ignore_value':true}",
+                "put a b --lease=ff      | KV/Put               | {'key':'YQ==','value':'Yg==','lease':'255'}",
+                "del a --prefix          | KV/DeleteRange       | {'key':'YQ==','range_end':'Yg=='}",
+                "del a b                 | KV/DeleteRange       | {'key':'YQ==','range_end':'Yg=='}",
+                "del a --from-key        | KV/DeleteRange       | {'key':'YQ==','range_end':'AA=='}",
+                "lease grant 60          | Lease/LeaseGrant     | {'TTL':'60'}",
+                "member remove bd0       | Cluster/MemberRemove | {'ID':'3024'}",
+                "compaction 5 --physical | KV/Compact           | {'revision':'5','physical':true}"
             })
-    void argumentsBecomeAMessage(String arguments, String method, String body) {
+    void argumentsBecomeAMessage(String arguments, String method, String body) throws IOException {
         assertThat(ctl(arguments.split(" +")).status()).isZero();
 
-        FakeMember.Asked asked = member.requests().getLast();
-        assertThat(asked.line()).isEqualTo("POST /v3/" + method + " HTTP/1.1");
-        assertThat(asked.body()).isEqualTo(body.replace('\'', '"'));
+        assertThat(member.calls().getLast().method()).isEqualTo(method);
+        assertThat(lastRequest(member)).isEqualTo(body);
     }
 
     @Test
     void keysArePrintedInEachFormat() {
-        answer = "{"
-                + HEADER
-                + ",\"kvs\":[{\"key\":\"YQ==\",\"create_revision\":\"3\",\"mod_revision\":\"4\",\"version\":\"2\","
-                + "\"value\":\"wqL/Cg==\"}],\"count\":\"1\"}";
+        KeyValue.Builder pair = KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setCreateRevision(3)
+                .setModRevision(4)
+                .setVersion(2)
+                .setValue(ByteString.fromHex("c2a2ff0a"));
+        member.respond(
+                Status.OK,
+                RangeResponse.newBuilder()
+                        .setHeader(HEADER)
+                        .addKvs(pair)
+                        .setCount(1)
+                        .build());
 
         assertThat(ctl("get", "a", "--hex").out()).isEqualTo("\\x61\n\\xc2\\xa2\\xff\\x0a\n");
         assertThat(ctl("get", "a", "-w", "fields").out())
@@ -97,36 +133,142 @@ class CtlV3Test {
                 "a",
                 "b",
                 "--endpoints",
-                member.endpoint().toString());
+                member.endpoint());
 
         assertThat(before).isEqualTo(new CtlRun(0, "OK\n", "")).isEqualTo(behind);
     }
 
     @Test
-    void aTransactionIsReadFromStandardInput() {
-        answer = "{" + HEADER + ",\"succeeded\":true}";
+    void aTransactionIsReadFromStandardInput() throws IOException {
+        member.respond(
+                Status.OK,
+                TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build());
 
         CtlRun ran = CtlRun.of(
                 "val(\"a\\x00\") = \"b\"\nmod(\"a\") > \"1\"\n\nput a 'b c'\n\ndel a\n\n", environment(), "ctl", "txn");
 
         assertThat(ran).isEqualTo(new CtlRun(0, "SUCCESS\n", ""));
-        assertThat(member.requests().getLast().body())
-                .isEqualTo(("{'compare':[{'result':'EQUAL','key':'YQA=','target':'VALUE','value':'Yg=='},"
-                                + "{'result':'GREATER','key':'YQ==','target':'MOD','mod_revision':1}],"
-                                + "'success':[{'request_put':{'key':'YQ==','value':'YiBj'}}],"
-                                + "'failure':[{'request_delete_range':{'key':'YQ=='}}]}")
-                        .replace('\'', '"'));
+        assertThat(lastRequest(member))
+                .isEqualTo("{'compare':[{'target':'VALUE','key':'YQA=','value':'Yg=='},"
+                        + "{'result':'GREATER','target':'MOD','key':'YQ==','mod_revision':'1'}],"
+                        + "'success':[{'request_put':{'key':'YQ==','value':'YiBj'}}],"
+                        + "'failure':[{'request_delete_range':{'key':'YQ=='}}]}");
     }
 
     @Test
     void theUserLogsInFirst() {
-        answer = "{" + HEADER + ",\"token\":\"t.9\"}";
+        member.respond(
+                Status.OK, AuthenticateResponse.newBuilder().setToken("t.9").build());
+        member.respond(Status.OK, PutResponse.getDefaultInstance());
 
         assertThat(ctl("put", "a", "b", "--user=ann:geheim").status()).isZero();
 
-        assertThat(member.lines()).containsExactly("POST /v3/auth/authenticate", "POST /v3/kv/put");
-        assertThat(member.requests().getFirst().header("Authorization")).isEmpty();
-        assertThat(member.requests().getLast().header("Authorization")).contains("t.9");
+        assertThat(member.calls())
+                .extracting(FakeGrpcMember.Call::method)
+                .containsExactly("Auth/Authenticate", "KV/Put");
+        assertThat(member.calls().getFirst().token()).isEmpty();
+        assertThat(member.calls().getLast().token()).contains("t.9");
+    }
+
+    @Test
+    void aMemberWithoutQuorumIsReportedInEtcdsWords() {
+        member.respond(Status.UNAVAILABLE.withDescription("etcdserver: request timed out"));
+
+        assertThat(ctl("get", "a"))
+                .isEqualTo(new CtlRun(1, "", "Error: etcdserver: request timed out\n"))
+                .isEqualTo(ctl("put", "a", "b"));
+    }
+
+    @Test
+    void aClosedPortIsReportedAsRefused() {
+        String nobody = "http://127.0.0.1:" + FreePorts.next();
+
+        assertThat(ctl("put", "a", "b", "--endpoints=" + nobody))
+                .isEqualTo(new CtlRun(1, "", "Error: " + nobody + ": connection refused\n"));
+    }
+
+    @Test
+    void aWriteWithAnUnknownOutcomeIsNotRepeated() {
+        member.respond(STOPPED);
+
+        assertThat(ctl("put", "a", "b", bothEndpoints()).status()).isEqualTo(1);
+        assertThat(second.calls()).isEmpty();
+    }
+
+    @Test
+    void aKeepAliveFailsOver() {
+        member.respond(STOPPED);
+        second.respond(
+                Status.OK,
+                LeaseKeepAliveResponse.newBuilder().setID(255).setTTL(60).build());
+
+        assertThat(ctl("lease", "keep-alive", "ff", "--once", bothEndpoints()))
+                .isEqualTo(new CtlRun(0, "lease 00000000000000ff keepalived with TTL(60)\n", ""));
+    }
+
+    @Test
+    void aWatchResumesAfterItsLastEventAndNotAtTheRevisionOfTheHeader() throws IOException {
+        member.respond(STOPPED, created(), events(1, "b"));
+        member.respond(STOPPED);
+        second.respond(Status.OK, created(), canceled());
+
+        CtlRun ran = ctl("watch", "a", "--rev=2", bothEndpoints());
+
+        assertThat(ran.out()).isEqualTo("PUT\na\nb\n");
+        assertThat(ran.status()).isEqualTo(5);
+        assertThat(lastRequest(second)).isEqualTo("{'create_request':{'key':'YQ==','start_revision':'4'}}");
+    }
+
+    @Test
+    void aLargeWatchResponseIsPrintedAsOneWithItsHeader() {
+        member.respond(Status.OK, created(), events(3, "b".repeat(700_000)), canceled());
+
+        List<String> lines = ctl("watch", "a", "-w", "json").out().lines().toList();
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.getFirst().split("mod_revision")).hasSize(4);
+        assertThat(lines.getFirst().substring(0, 100)).contains("\"revision\":7");
+    }
+
+    private static WatchResponse created() {
+        return WatchResponse.newBuilder().setHeader(HEADER).setCreated(true).build();
+    }
+
+    private static WatchResponse canceled() {
+        return WatchResponse.newBuilder().setHeader(HEADER).setCanceled(true).build();
+    }
+
+    /** Puts at revision 3. */
+    private static WatchResponse events(int count, String value) {
+        KeyValue.Builder pair = KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setValue(ByteString.copyFromUtf8(value))
+                .setModRevision(3);
+        return WatchResponse.newBuilder()
+                .setHeader(HEADER)
+                .addAllEvents(Collections.nCopies(
+                        count, Event.newBuilder().setKv(pair).build()))
+                .build();
+    }
+
+    /** As JSON with single quotes. */
+    private static String lastRequest(FakeGrpcMember member) throws IOException {
+        FakeGrpcMember.Call call = member.calls().getLast();
+        Descriptor type = Stream.of(
+                        KvProto.getDescriptor(),
+                        LeaseProto.getDescriptor(),
+                        ClusterProto.getDescriptor(),
+                        WatchProto.getDescriptor())
+                .flatMap(file -> file.getServices().getFirst().getMethods().stream())
+                .filter(method -> call.method().endsWith("/" + method.getName()))
+                .findFirst()
+                .orElseThrow()
+                .getInputType();
+        return MessageJson.text(DynamicMessage.parseFrom(type, call.request())).replace('"', '\'');
+    }
+
+    private String bothEndpoints() {
+        return "--endpoints=" + member.endpoint() + "," + second.endpoint();
     }
 
     private CtlRun ctl(String... arguments) {
@@ -137,6 +279,6 @@ class CtlV3Test {
     }
 
     private Map<String, String> environment() {
-        return Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint().toString());
+        return Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint());
     }
 }

@@ -35,11 +35,6 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         return new JsonObject(more);
     }
 
-    /** The same with bytes. */
-    public JsonObject withBytes(String name, byte[] value) {
-        return with(name, Base64.getEncoder().encodeToString(value));
-    }
-
     /** A string; empty when it is not there. */
     public String text(String name) {
         return fields.get(name) instanceof String text ? text : "";

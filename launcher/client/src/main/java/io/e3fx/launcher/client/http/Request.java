@@ -2,6 +2,7 @@ package io.e3fx.launcher.client.http;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,6 +19,17 @@ public record Request(Method method, String path, SortedMap<String, String> quer
 
     /** A key that does not exist. */
     static final String NO_KEY = "/_e3fx";
+
+    /** The paths of the JSON gateway that change nothing, although they take a POST. */
+    private static final Set<String> GATEWAY_READS = Set.of(
+            "/v3/kv/range",
+            "/v3/watch",
+            "/v3/lease/keepalive",
+            "/v3/lease/timetolive",
+            "/v3/lease/leases",
+            "/v3/cluster/member/list",
+            "/v3/maintenance/status",
+            "/v3/auth/authenticate");
 
     /** The methods that the APIs know. */
     public enum Method {
@@ -120,7 +132,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
 
     /** Whether it may be sent again although it may have been carried out. */
     public boolean isRead() {
-        return method.isRead() || GatewayClient.READS.contains(path);
+        return method.isRead() || GATEWAY_READS.contains(path);
     }
 
     /** With one more parameter of the URL. */

@@ -34,7 +34,7 @@ final class GrpcErrors {
         return switch (refusal.status()) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
                 if (rpc.isRead()) {
-                    throw new ServerFaultException(error);
+                    throw new ServerFaultException(error, refusal.text());
                 }
                 yield new OutcomeUnknownException(endpoint, error);
             }

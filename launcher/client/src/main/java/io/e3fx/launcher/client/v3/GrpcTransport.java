@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Exchange;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.NoAnswerException;
 import io.e3fx.launcher.client.NotSentException;
+import io.e3fx.launcher.client.RequestListener;
 import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MessageJson;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http2.client.HTTP2Client;
 import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -51,6 +54,11 @@ final class GrpcTransport implements AutoCloseable {
     /** A member may be at work on some gigabytes before it answers. */
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
+    static {
+        // Jetty would start JMX to find this number, a tenth of a second for each command of ctl.
+        System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+    }
+
     private final ClientOptions options;
     private final ClientLimits limits;
     private final Duration streamIdleTimeout;
@@ -64,6 +72,8 @@ final class GrpcTransport implements AutoCloseable {
         options.tls().ifPresent(tls::setSslContext);
         ClientConnector connector = new ClientConnector();
         connector.setSslContextFactory(tls);
+        // Loading TLS and the trust store is slow, so the first https request starts it.
+        connector.unmanage(tls);
         connector.setConnectTimeout(limits.connectTimeout());
         HTTP2Client http2 = new HTTP2Client(connector);
         http2.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
@@ -141,11 +151,14 @@ final class GrpcTransport implements AutoCloseable {
             Optional<String> token,
             Duration idleTimeout)
             throws IOException, InterruptedException {
+        if (endpoint.isSecure()) {
+            LifeCycle.start(http.getSslContextFactory());
+        }
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // The log must not show the user's password.
-        Optional<String> text = questions.getFirst() instanceof AuthenticateRequest
-                ? Optional.empty()
-                : Optional.of(MessageJson.text(questions.getFirst()));
+        boolean isLogged = !options.listener().equals(RequestListener.NONE)
+                && !(questions.getFirst() instanceof AuthenticateRequest);
+        Optional<String> text = isLogged ? Optional.of(MessageJson.text(questions.getFirst())) : Optional.empty();
         options.listener().sending("POST", shown, text);
         long began = System.nanoTime();
         OptionalInt status = OptionalInt.empty();
@@ -212,6 +225,7 @@ final class GrpcTransport implements AutoCloseable {
             if (cause instanceof ConnectException
                     || cause instanceof SocketTimeoutException
                     || cause instanceof UnresolvedAddressException
+                    || cause instanceof UnknownHostException
                     || cause instanceof SSLHandshakeException) {
                 throw new NotSentException(FailureText.of(cause), cause);
             }

@@ -1,7 +1,6 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
@@ -155,60 +154,52 @@ final class V3AccountAccess implements AccountAccess {
     @Override
     public void apply(AccountChange change) throws EtcdException, InterruptedException {
         switch (change) {
-            case AccountChange.Enable() -> ask("AuthEnable", "enable", AuthEnableRequest.getDefaultInstance());
-            case AccountChange.Disable() -> ask("AuthDisable", "disable", AuthDisableRequest.getDefaultInstance());
+            case AccountChange.Enable() -> calls.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.getDefaultInstance());
+            case AccountChange.Disable() -> calls.ask(V3Method.DISABLE_AUTH, AuthDisableRequest.getDefaultInstance());
             case AccountChange.AddUser(var user) ->
-                ask(
-                        "UserAdd",
-                        "user/add",
+                calls.ask(
+                        V3Method.ADD_USER,
                         AuthUserAddRequest.newBuilder()
                                 .setName(user.user())
                                 .setPassword(user.password())
                                 .build());
             case AccountChange.SetPassword(var user) ->
-                ask(
-                        "UserChangePassword",
-                        "user/changepw",
+                calls.ask(
+                        V3Method.CHANGE_PASSWORD,
                         AuthUserChangePasswordRequest.newBuilder()
                                 .setName(user.user())
                                 .setPassword(user.password())
                                 .build());
             case AccountChange.RemoveUser(String name) ->
-                ask(
-                        "UserDelete",
-                        "user/delete",
+                calls.ask(
+                        V3Method.DELETE_USER,
                         AuthUserDeleteRequest.newBuilder().setName(name).build());
             case AccountChange.GrantRole(String user, String role) ->
-                ask(
-                        "UserGrantRole",
-                        "user/grant",
+                calls.ask(
+                        V3Method.GRANT_ROLE,
                         AuthUserGrantRoleRequest.newBuilder()
                                 .setUser(user)
                                 .setRole(role)
                                 .build());
             case AccountChange.RevokeRole(String user, String role) ->
-                ask(
-                        "UserRevokeRole",
-                        "user/revoke",
+                calls.ask(
+                        V3Method.REVOKE_ROLE,
                         AuthUserRevokeRoleRequest.newBuilder()
                                 .setName(user)
                                 .setRole(role)
                                 .build());
             case AccountChange.AddRole(String name) ->
-                ask(
-                        "RoleAdd",
-                        "role/add",
+                calls.ask(
+                        V3Method.ADD_ROLE,
                         AuthRoleAddRequest.newBuilder().setName(name).build());
             case AccountChange.RemoveRole(String name) ->
-                ask(
-                        "RoleDelete",
-                        "role/delete",
+                calls.ask(
+                        V3Method.DELETE_ROLE,
                         AuthRoleDeleteRequest.newBuilder().setRole(name).build());
             case AccountChange.Allow(String role, Permission permission) -> allow(role, permission);
             case AccountChange.Forbid(String role, Permission permission) ->
-                ask(
-                        "RoleRevokePermission",
-                        "role/revoke",
+                calls.ask(
+                        V3Method.REVOKE_PERMISSION,
                         AuthRoleRevokePermissionRequest.newBuilder()
                                 .setRole(role)
                                 .setKey(key(permission.keys()))
@@ -218,9 +209,8 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     private void allow(String role, Permission permission) throws EtcdException, InterruptedException {
-        ask(
-                "RoleGrantPermission",
-                "role/grant",
+        calls.ask(
+                V3Method.GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(role)
                         .setPerm(io.e3fx.messages.Permission.newBuilder()
@@ -228,10 +218,6 @@ final class V3AccountAccess implements AccountAccess {
                                 .setKey(key(permission.keys()))
                                 .setRangeEnd(rangeEnd(permission.keys())))
                         .build());
-    }
-
-    private void ask(String method, String gateway, Message question) throws EtcdException, InterruptedException {
-        calls.ask(V3Method.ofAccounts(method, gateway), question);
     }
 
     private static Access access(io.e3fx.messages.Permission.Type type) {

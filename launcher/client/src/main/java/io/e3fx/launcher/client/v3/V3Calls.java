@@ -26,7 +26,7 @@ import java.util.OptionalLong;
  * connection is for one cluster ({@link ClusterIdentity}), it ignores answers of others, and sends a write only to a member
  * that has just shown that it belongs to the cluster. Thread-safe.
  */
-final class V3Calls {
+public final class V3Calls {
 
     private final GrpcTransport transport;
     private final ClientOptions options;
@@ -85,7 +85,7 @@ final class V3Calls {
     }
 
     /** The same for one member. */
-    V3Calls via(Endpoint endpoint) {
+    public V3Calls via(Endpoint endpoint) {
         V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
         return pinnedRevision > 0 ? member.at(pinnedRevision) : member;
     }
@@ -114,7 +114,8 @@ final class V3Calls {
     }
 
     /** Calls a method that answers with one message. */
-    <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question) throws EtcdException, InterruptedException {
+    public <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question)
+            throws EtcdException, InterruptedException {
         if (pinnedRevision > 0 && !rpc.isRead()) {
             throw GrpcErrors.inWords(
                     "revision " + pinnedRevision + " is read-only",
@@ -138,6 +139,17 @@ final class V3Calls {
                     A first = answer.next().orElseThrow(() -> new IOException("the answer is empty"));
                     return new Opened<>(answer, reply(endpoint, rpc, first));
                 }));
+    }
+
+    /** Opens a streaming call with one request and waits for the first response; the caller closes it. */
+    public <A extends Message> V3Stream<A> stream(V3Method<A> rpc, Message request)
+            throws EtcdException, InterruptedException {
+        return new V3Stream<>(rpc, open(rpc, List.of(request)));
+    }
+
+    /** Logs in now, which otherwise the first call does. Does nothing without credentials. */
+    public void logIn() throws EtcdException, InterruptedException {
+        var _ = rotation.ask(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
     /** A stream, and its first message. */

@@ -88,7 +88,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return new V3LeaseAccess(calls);
     }
 
-    V3Calls calls() {
+    /** The methods of the API with their own messages; ends with the client. */
+    public V3Calls calls() {
         return calls;
     }
 

@@ -11,13 +11,19 @@ import io.e3fx.messages.AuthUserListResponse;
 import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.CompactionResponse;
 import io.e3fx.messages.DefragmentResponse;
+import io.e3fx.messages.DeleteRangeResponse;
 import io.e3fx.messages.LeaseGrantResponse;
 import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseLeasesResponse;
 import io.e3fx.messages.LeaseRevokeResponse;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
+import io.e3fx.messages.MemberAddResponse;
 import io.e3fx.messages.MemberListResponse;
+import io.e3fx.messages.MemberPromoteResponse;
+import io.e3fx.messages.MemberRemoveResponse;
+import io.e3fx.messages.MemberUpdateResponse;
 import io.e3fx.messages.MoveLeaderResponse;
+import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.SnapshotResponse;
@@ -27,7 +33,7 @@ import io.e3fx.messages.WatchResponse;
 import java.util.function.Function;
 
 /**
- * A method of the API.
+ * A method of the v3 API.
  *
  * @param path as gRPC names it
  * @param gatewayPath as the JSON gateway names it
@@ -35,50 +41,67 @@ import java.util.function.Function;
  * @param parser reads its answers
  * @param header finds the header of an answer
  */
-record V3Method<A extends Message>(
+public record V3Method<A extends Message>(
         String path, String gatewayPath, boolean isRead, Parser<A> parser, Function<A, ResponseHeader> header) {
 
-    static final V3Method<RangeResponse> RANGE =
+    public static final V3Method<RangeResponse> RANGE =
             read("KV/Range", "kv/range", RangeResponse.parser(), RangeResponse::getHeader);
 
-    static final V3Method<TxnResponse> TXN = write("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
+    public static final V3Method<PutResponse> PUT =
+            write("KV/Put", "kv/put", PutResponse.parser(), PutResponse::getHeader);
+
+    public static final V3Method<DeleteRangeResponse> DELETE_RANGE =
+            write("KV/DeleteRange", "kv/deleterange", DeleteRangeResponse.parser(), DeleteRangeResponse::getHeader);
+
+    public static final V3Method<TxnResponse> TXN = write("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
 
     /** A transaction that changes nothing. */
-    static final V3Method<TxnResponse> READING_TXN =
-            read("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
+    static final V3Method<TxnResponse> READING_TXN = TXN.asRead();
 
-    static final V3Method<WatchResponse> WATCH =
+    public static final V3Method<WatchResponse> WATCH =
             read("Watch/Watch", "watch", WatchResponse.parser(), WatchResponse::getHeader);
 
-    static final V3Method<LeaseGrantResponse> GRANT =
+    public static final V3Method<LeaseGrantResponse> GRANT =
             write("Lease/LeaseGrant", "lease/grant", LeaseGrantResponse.parser(), LeaseGrantResponse::getHeader);
 
-    static final V3Method<LeaseRevokeResponse> REVOKE =
+    public static final V3Method<LeaseRevokeResponse> REVOKE =
             write("Lease/LeaseRevoke", "lease/revoke", LeaseRevokeResponse.parser(), LeaseRevokeResponse::getHeader);
 
-    static final V3Method<LeaseTimeToLiveResponse> TIME_TO_LIVE = read(
+    public static final V3Method<LeaseTimeToLiveResponse> TIME_TO_LIVE = read(
             "Lease/LeaseTimeToLive",
             "lease/timetolive",
             LeaseTimeToLiveResponse.parser(),
             LeaseTimeToLiveResponse::getHeader);
 
-    static final V3Method<LeaseLeasesResponse> LEASES =
+    public static final V3Method<LeaseLeasesResponse> LEASES =
             read("Lease/LeaseLeases", "lease/leases", LeaseLeasesResponse.parser(), LeaseLeasesResponse::getHeader);
 
     /** A stream, of which each question can have a call of its own. */
-    static final V3Method<LeaseKeepAliveResponse> KEEP_ALIVE = write(
+    public static final V3Method<LeaseKeepAliveResponse> KEEP_ALIVE = write(
             "Lease/LeaseKeepAlive",
             "lease/keepalive",
             LeaseKeepAliveResponse.parser(),
             LeaseKeepAliveResponse::getHeader);
 
-    static final V3Method<MemberListResponse> MEMBERS = read(
+    public static final V3Method<MemberListResponse> MEMBERS = read(
             "Cluster/MemberList", "cluster/member/list", MemberListResponse.parser(), MemberListResponse::getHeader);
 
-    static final V3Method<StatusResponse> STATUS =
+    public static final V3Method<MemberAddResponse> MEMBER_ADD =
+            write("Cluster/MemberAdd", "cluster/member/add", MemberAddResponse.parser(), MemberAddResponse::getHeader);
+
+    public static final V3Method<MemberRemoveResponse> MEMBER_REMOVE =
+            write("Cluster/MemberRemove", "cluster/member/remove", MemberRemoveResponse.parser(), MemberRemoveResponse::getHeader);
+
+    public static final V3Method<MemberUpdateResponse> MEMBER_UPDATE =
+            write("Cluster/MemberUpdate", "cluster/member/update", MemberUpdateResponse.parser(), MemberUpdateResponse::getHeader);
+
+    public static final V3Method<MemberPromoteResponse> MEMBER_PROMOTE =
+            write("Cluster/MemberPromote", "cluster/member/promote", MemberPromoteResponse.parser(), MemberPromoteResponse::getHeader);
+
+    public static final V3Method<StatusResponse> STATUS =
             read("Maintenance/Status", "maintenance/status", StatusResponse.parser(), StatusResponse::getHeader);
 
-    static final V3Method<CompactionResponse> COMPACT =
+    public static final V3Method<CompactionResponse> COMPACT =
             write("KV/Compact", "kv/compaction", CompactionResponse.parser(), CompactionResponse::getHeader);
 
     static final V3Method<AlarmResponse> ALARM =
@@ -90,7 +113,7 @@ record V3Method<A extends Message>(
             DefragmentResponse.parser(),
             DefragmentResponse::getHeader);
 
-    static final V3Method<MoveLeaderResponse> MOVE_LEADER = write(
+    public static final V3Method<MoveLeaderResponse> MOVE_LEADER = write(
             "Maintenance/MoveLeader",
             "maintenance/transfer-leadership",
             MoveLeaderResponse.parser(),
@@ -102,21 +125,38 @@ record V3Method<A extends Message>(
     static final V3Method<AuthenticateResponse> AUTHENTICATE = read(
             "Auth/Authenticate", "auth/authenticate", AuthenticateResponse.parser(), AuthenticateResponse::getHeader);
 
-    static final V3Method<AuthUserGetResponse> USER =
+    public static final V3Method<AuthUserGetResponse> USER =
             read("Auth/UserGet", "auth/user/get", AuthUserGetResponse.parser(), AuthUserGetResponse::getHeader);
 
-    static final V3Method<AuthRoleGetResponse> ROLE =
+    public static final V3Method<AuthRoleGetResponse> ROLE =
             read("Auth/RoleGet", "auth/role/get", AuthRoleGetResponse.parser(), AuthRoleGetResponse::getHeader);
 
-    static final V3Method<AuthUserListResponse> USERS =
+    public static final V3Method<AuthUserListResponse> USERS =
             read("Auth/UserList", "auth/user/list", AuthUserListResponse.parser(), AuthUserListResponse::getHeader);
 
-    static final V3Method<AuthRoleListResponse> ROLES =
+    public static final V3Method<AuthRoleListResponse> ROLES =
             read("Auth/RoleList", "auth/role/list", AuthRoleListResponse.parser(), AuthRoleListResponse::getHeader);
 
+    public static final V3Method<AuthEnableResponse> ENABLE_AUTH = ofAccounts("AuthEnable", "enable");
+    public static final V3Method<AuthEnableResponse> DISABLE_AUTH = ofAccounts("AuthDisable", "disable");
+    public static final V3Method<AuthEnableResponse> ADD_USER = ofAccounts("UserAdd", "user/add");
+    public static final V3Method<AuthEnableResponse> CHANGE_PASSWORD = ofAccounts("UserChangePassword", "user/changepw");
+    public static final V3Method<AuthEnableResponse> DELETE_USER = ofAccounts("UserDelete", "user/delete");
+    public static final V3Method<AuthEnableResponse> GRANT_ROLE = ofAccounts("UserGrantRole", "user/grant");
+    public static final V3Method<AuthEnableResponse> REVOKE_ROLE = ofAccounts("UserRevokeRole", "user/revoke");
+    public static final V3Method<AuthEnableResponse> ADD_ROLE = ofAccounts("RoleAdd", "role/add");
+    public static final V3Method<AuthEnableResponse> DELETE_ROLE = ofAccounts("RoleDelete", "role/delete");
+    public static final V3Method<AuthEnableResponse> GRANT_PERMISSION = ofAccounts("RoleGrantPermission", "role/grant");
+    public static final V3Method<AuthEnableResponse> REVOKE_PERMISSION = ofAccounts("RoleRevokePermission", "role/revoke");
+
     /** A change of users or roles: all such answers have a header alone. */
-    static V3Method<AuthEnableResponse> ofAccounts(String name, String gateway) {
+    private static V3Method<AuthEnableResponse> ofAccounts(String name, String gateway) {
         return write("Auth/" + name, "auth/" + gateway, AuthEnableResponse.parser(), AuthEnableResponse::getHeader);
+    }
+
+    /** The same method for a caller that may repeat it, so that it fails over as a read does. */
+    public V3Method<A> asRead() {
+        return new V3Method<>(path, gatewayPath, true, parser, header);
     }
 
     private static <A extends Message> V3Method<A> read(

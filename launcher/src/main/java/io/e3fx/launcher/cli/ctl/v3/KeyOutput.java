@@ -1,9 +1,15 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
 import io.e3fx.launcher.client.http.JsonObject;
-import java.util.ArrayList;
+import io.e3fx.messages.DeleteRangeResponse;
+import io.e3fx.messages.Event;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.PutResponse;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.TxnResponse;
+import io.e3fx.messages.WatchResponse;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Prints keys.
@@ -14,128 +20,106 @@ import java.util.Map;
  */
 record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
 
-    /** The kinds of operations in a transaction, by the names in its JSON. */
-    private static final Map<String, String> OPERATIONS = Map.of(
-            "response_put", "ResponsePut",
-            "response_range", "ResponseRange",
-            "response_delete_range", "ResponseDeleteRange");
-
     static KeyOutput of(V3Session session) {
         V3Arguments arguments = session.arguments();
         return new KeyOutput(session.output(), arguments.is(V3Flag.HEX), arguments.is(V3Flag.PRINT_VALUE_ONLY));
     }
 
-    void put(JsonObject answer) throws V3CommandException {
-        output.done(answer, "OK");
-        if (output.format() != V3Output.Format.JSON && answer.fields().containsKey("prev_kv")) {
-            pair(answer.object("prev_kv"), "Prev");
+    void put(PutResponse response) throws V3CommandException {
+        output.done(response, "OK");
+        if (output.format() != V3Output.Format.JSON && response.hasPrevKv()) {
+            pair(response.getPrevKv(), "Prev");
         }
     }
 
-    void delete(JsonObject answer) throws V3CommandException {
-        output.done(answer, Long.toString(answer.number("deleted")));
+    void delete(DeleteRangeResponse response) throws V3CommandException {
+        output.done(response, Long.toString(response.getDeleted()));
         if (output.format() == V3Output.Format.FIELDS) {
-            output.field("Deleted", answer.number("deleted"));
+            output.field("Deleted", response.getDeleted());
         }
         if (output.format() != V3Output.Format.JSON) {
-            answer.objects("prev_kvs").forEach(pair -> pair(pair, "Prev"));
+            response.getPrevKvsList().forEach(pair -> pair(pair, "Prev"));
         }
     }
 
-    void range(JsonObject answer) throws V3CommandException {
+    void range(RangeResponse response) throws V3CommandException {
         switch (output.format()) {
-            case SIMPLE -> answer.objects("kvs").forEach(pair -> pair(pair, ""));
+            case SIMPLE -> response.getKvsList().forEach(pair -> pair(pair, ""));
             case FIELDS -> {
-                output.header(answer);
-                answer.objects("kvs").forEach(pair -> pair(pair, ""));
-                output.field("More", answer.is("more"));
-                output.field("Count", answer.number("count"));
+                output.header(response.getHeader());
+                response.getKvsList().forEach(pair -> pair(pair, ""));
+                output.field("More", response.getMore());
+                output.field("Count", response.getCount());
             }
-            case JSON -> output.json(answer);
+            case JSON -> output.json(response);
             case TABLE -> throw output.unsupported();
         }
     }
 
-    void transaction(JsonObject answer) throws V3CommandException {
-        boolean isSuccess = answer.is("succeeded");
+    void transaction(TxnResponse response) throws V3CommandException {
+        output.done(response, response.getSucceeded() ? "SUCCESS" : "FAILURE");
         if (output.format() == V3Output.Format.JSON) {
-            output.json(withKinds(answer));
             return;
         }
-        output.done(answer, isSuccess ? "SUCCESS" : "FAILURE");
         if (output.format() == V3Output.Format.FIELDS) {
-            output.field("Succeeded", isSuccess);
+            output.field("Succeeded", response.getSucceeded());
         }
-        for (JsonObject operation : answer.objects("responses")) {
+        for (ResponseOp operation : response.getResponsesList()) {
             if (output.isSimple()) {
                 output.line("");
             }
-            String kind = operation.fields().firstEntry().getKey();
-            JsonObject part = operation.object(kind);
-            switch (kind) {
-                case "response_put" -> put(part);
-                case "response_range" -> range(part);
-                default -> delete(part);
+            if (operation.hasResponsePut()) {
+                put(operation.getResponsePut());
+            } else if (operation.hasResponseRange()) {
+                range(operation.getResponseRange());
+            } else {
+                delete(operation.getResponseDeleteRange());
             }
         }
     }
 
-    private static JsonObject withKinds(JsonObject answer) {
-        List<JsonObject> operations = new ArrayList<>();
-        for (JsonObject operation : answer.objects("responses")) {
-            String kind = operation.fields().firstEntry().getKey();
-            JsonObject named = JsonObject.EMPTY.with(OPERATIONS.getOrDefault(kind, kind), operation.object(kind));
-            operations.add(JsonObject.EMPTY.with("Response", named));
-        }
-        return operations.isEmpty() ? answer : answer.with("responses", operations);
-    }
-
-    void events(JsonObject answer) {
-        List<JsonObject> events = answer.objects("events");
-        switch (output.format()) {
-            case JSON ->
-                output.json(JsonObject.EMPTY
-                        .with("Header", answer.object("header"))
-                        .with("Events", events)
-                        .with("CompactRevision", answer.number("compact_revision"))
-                        .with("Canceled", answer.is("canceled"))
-                        .with("Created", false));
-            case FIELDS -> output.header(answer);
-            case SIMPLE, TABLE -> {}
-        }
+    void events(WatchResponse response) {
         if (output.format() == V3Output.Format.JSON) {
+            List<JsonObject> events =
+                    response.getEventsList().stream().map(V3Output::toJson).toList();
+            output.json(JsonObject.EMPTY
+                    .with("Header", V3Output.toJson(response.getHeader()))
+                    .with("Events", events)
+                    .with("CompactRevision", response.getCompactRevision())
+                    .with("Canceled", response.getCanceled())
+                    .with("Created", false));
             return;
         }
-        for (JsonObject event : events) {
-            String type = event.text("type").equals("DELETE") ? "DELETE" : "PUT";
+        if (output.format() == V3Output.Format.FIELDS) {
+            output.header(response.getHeader());
+        }
+        for (Event event : response.getEventsList()) {
             if (output.isSimple()) {
-                output.line(type);
+                output.line(event.getType().name());
             } else {
-                output.field("Type", type);
+                output.field("Type", event.getType().name());
             }
-            if (event.fields().containsKey("prev_kv")) {
-                pair(event.object("prev_kv"), "Prev");
+            if (event.hasPrevKv()) {
+                pair(event.getPrevKv(), "Prev");
             }
-            pair(event.object("kv"), "");
+            pair(event.getKv(), "");
         }
     }
 
-    private void pair(JsonObject pair, String prefix) {
-        byte[] key = pair.bytes("key");
-        byte[] value = pair.bytes("value");
+    private void pair(KeyValue pair, String prefix) {
         if (output.format() == V3Output.Format.FIELDS) {
-            output.field(prefix + "Key", GoStrings.quoted(key));
-            output.field(prefix + "CreateRevision", pair.number("create_revision"));
-            output.field(prefix + "ModRevision", pair.number("mod_revision"));
-            output.field(prefix + "Version", pair.number("version"));
-            output.field(prefix + "Value", GoStrings.quoted(value));
-            output.field(prefix + "Lease", pair.number("lease"));
+            output.bytesField(prefix + "Key", pair.getKey());
+            output.field(prefix + "CreateRevision", pair.getCreateRevision());
+            output.field(prefix + "ModRevision", pair.getModRevision());
+            output.field(prefix + "Version", pair.getVersion());
+            output.bytesField(prefix + "Value", pair.getValue());
+            output.field(prefix + "Lease", pair.getLease());
             return;
         }
         if (!isValueOnly) {
-            shown(key);
+            shown(pair.getKey().toByteArray());
         }
-        shown(value);
+        shown(pair.getValue().toByteArray());
     }
 
     private void shown(byte[] bytes) {

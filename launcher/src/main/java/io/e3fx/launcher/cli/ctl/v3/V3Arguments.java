@@ -1,9 +1,8 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.launcher.cli.ctl.GoTypes;
-import io.e3fx.launcher.client.http.JsonObject;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,12 @@ import picocli.CommandLine.ParseResult;
  * @param environment of the process
  */
 record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> environment) {
+
+    /** A range as requests have it: an empty end means only the key, a zero byte means no end. */
+    record Range(ByteString key, ByteString end) {}
+
+    /** As a key the first one, as an end none. */
+    static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     /** The words that are no flags. */
     List<String> words() {
@@ -73,8 +78,8 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
      *
      * @param words the key, and perhaps the end
      */
-    JsonObject range(List<String> words) throws V3CommandException {
-        byte[] key = JsonObject.utf8(words.getFirst());
+    Range range(List<String> words) throws V3CommandException {
+        ByteString key = ByteString.copyFromUtf8(words.getFirst());
         boolean isPrefix = is(V3Flag.PREFIX);
         boolean isOpen = is(V3Flag.FROM_KEY);
         if (isPrefix && isOpen) {
@@ -86,27 +91,23 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
                 throw V3CommandException.arguments(
                         "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
             }
-            return range(key, JsonObject.utf8(words.get(1)));
+            return new Range(key, ByteString.copyFromUtf8(words.get(1)));
         }
         if (!isPrefix && !isOpen) {
-            return JsonObject.EMPTY.withBytes("key", key);
+            return new Range(key, ByteString.EMPTY);
         }
-        return range(key.length == 0 ? new byte[1] : key, isOpen ? new byte[1] : prefixEnd(key));
-    }
-
-    private static JsonObject range(byte[] key, byte[] end) {
-        return JsonObject.EMPTY.withBytes("key", key).withBytes("range_end", end);
+        return new Range(key.isEmpty() ? ZERO_BYTE : key, isOpen ? ZERO_BYTE : prefixEnd(key));
     }
 
     /** The first key behind all that begin with this one; a zero byte: there is none. */
-    static byte[] prefixEnd(byte[] key) {
-        for (int i = key.length - 1; i >= 0; i--) {
-            if (key[i] != (byte) 0xff) {
-                byte[] end = Arrays.copyOf(key, i + 1);
+    static ByteString prefixEnd(ByteString key) {
+        for (int i = key.size() - 1; i >= 0; i--) {
+            if (key.byteAt(i) != (byte) 0xff) {
+                byte[] end = key.substring(0, i + 1).toByteArray();
                 end[i]++;
-                return end;
+                return ByteString.copyFrom(end);
             }
         }
-        return new byte[1];
+        return ZERO_BYTE;
     }
 }

@@ -1,13 +1,36 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.AuthDisableRequest;
+import io.e3fx.messages.AuthEnableRequest;
+import io.e3fx.messages.AuthRoleAddRequest;
+import io.e3fx.messages.AuthRoleDeleteRequest;
+import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.AuthRoleGetResponse;
+import io.e3fx.messages.AuthRoleGrantPermissionRequest;
+import io.e3fx.messages.AuthRoleListRequest;
+import io.e3fx.messages.AuthRoleListResponse;
+import io.e3fx.messages.AuthRoleRevokePermissionRequest;
+import io.e3fx.messages.AuthUserAddRequest;
+import io.e3fx.messages.AuthUserChangePasswordRequest;
+import io.e3fx.messages.AuthUserDeleteRequest;
+import io.e3fx.messages.AuthUserGetRequest;
+import io.e3fx.messages.AuthUserGetResponse;
+import io.e3fx.messages.AuthUserGrantRoleRequest;
+import io.e3fx.messages.AuthUserListRequest;
+import io.e3fx.messages.AuthUserListResponse;
+import io.e3fx.messages.AuthUserRevokeRoleRequest;
+import io.e3fx.messages.Permission;
+import io.e3fx.messages.UserAddOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -24,21 +47,21 @@ final class V3AuthCommands {
     static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth enable command does not accept any arguments");
         try {
-            session.ask("auth/enable", JsonObject.EMPTY);
+            session.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         } catch (RefusedException e) {
             if (!V3Session.problem(e).equals("etcdserver: root user does not have root role")) {
                 throw e;
             }
-            session.ask("auth/role/add", JsonObject.EMPTY.with("name", ROOT));
-            session.ask("auth/user/grant", JsonObject.EMPTY.with("user", ROOT).with("role", ROOT));
-            session.ask("auth/enable", JsonObject.EMPTY);
+            session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));
+            session.ask(V3Method.GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
+            session.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         }
         session.output().line("Authentication Enabled");
     }
 
     static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth disable command does not accept any arguments");
-        session.ask("auth/disable", JsonObject.EMPTY);
+        session.ask(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
         session.output().line("Authentication Disabled");
     }
 
@@ -48,9 +71,9 @@ final class V3AuthCommands {
                 .words(1, "user add command requires user name as its argument")
                 .getFirst();
         String password = arguments.text(V3Flag.NEW_USER_PASSWORD);
-        JsonObject request = JsonObject.EMPTY;
+        AuthUserAddRequest.Builder request = AuthUserAddRequest.newBuilder();
         if (arguments.is(V3Flag.NO_PASSWORD)) {
-            request = request.with("options", JsonObject.EMPTY.with("no_password", true));
+            request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
         } else if (password.isEmpty()) {
             int colon = name.indexOf(':');
             if (colon == 0) {
@@ -59,8 +82,8 @@ final class V3AuthCommands {
             password = colon < 0 ? newPassword(name, session) : name.substring(colon + 1);
             name = colon < 0 ? name : name.substring(0, colon);
         }
-        JsonObject answer =
-                session.ask("auth/user/add", request.with("name", name).with("password", password));
+        Message answer =
+                session.ask(V3Method.ADD_USER, request.setName(name).setPassword(password));
         session.output().done(answer, "User " + name + " created");
     }
 
@@ -69,8 +92,8 @@ final class V3AuthCommands {
         String name = session.arguments()
                 .words(1, "user passwd command requires user name as its argument")
                 .getFirst();
-        JsonObject answer = session.ask(
-                "auth/user/changepw", JsonObject.EMPTY.with("name", name).with("password", newPassword(name, session)));
+        Message answer = session.ask(
+                V3Method.CHANGE_PASSWORD, AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
         session.output().done(answer, "Password updated");
     }
 
@@ -95,14 +118,14 @@ final class V3AuthCommands {
 
     static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user delete command requires user name as its argument");
-        JsonObject answer = session.ask("auth/user/delete", JsonObject.EMPTY.with("name", name));
+        Message answer = session.ask(V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
         session.output().done(answer, "User " + name + " deleted");
     }
 
     static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user get command requires user name as its argument");
-        JsonObject answer = session.ask("auth/user/get", JsonObject.EMPTY.with("name", name));
-        List<String> roles = answer.texts("roles");
+        AuthUserGetResponse answer = session.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
+        List<String> roles = answer.getRolesList();
         V3Output output = session.output();
         if (!session.arguments().is(V3Flag.DETAIL)) {
             String list = roles.isEmpty() ? "" : " " + String.join(" ", roles);
@@ -118,9 +141,9 @@ final class V3AuthCommands {
 
     static void listUsers(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "user list command requires no arguments");
-        JsonObject answer = session.ask("auth/user/list", JsonObject.EMPTY);
+        AuthUserListResponse answer = session.ask(V3Method.USERS, AuthUserListRequest.newBuilder());
         switch (session.output().format()) {
-            case SIMPLE -> answer.texts("users").forEach(session.output()::line);
+            case SIMPLE -> answer.getUsersList().forEach(session.output()::line);
             case JSON -> session.output().json(answer);
             case FIELDS, TABLE -> throw session.output().unsupported();
         }
@@ -129,40 +152,40 @@ final class V3AuthCommands {
     static void grantRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
                 session.arguments().words(2, "user grant command requires user name and role name as its argument");
-        JsonObject answer = session.ask(
-                "auth/user/grant", JsonObject.EMPTY.with("user", words.get(0)).with("role", words.get(1)));
+        Message answer = session.ask(
+                V3Method.GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
         session.output().done(answer, "Role " + words.get(1) + " is granted to user " + words.get(0));
     }
 
     static void revokeRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
                 session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
-        JsonObject answer = session.ask(
-                "auth/user/revoke", JsonObject.EMPTY.with("name", words.get(0)).with("role", words.get(1)));
+        Message answer = session.ask(
+                V3Method.REVOKE_ROLE, AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
         session.output().done(answer, "Role " + words.get(1) + " is revoked from user " + words.get(0));
     }
 
     static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role add command requires role name as its argument");
-        JsonObject answer = session.ask("auth/role/add", JsonObject.EMPTY.with("name", name));
+        Message answer = session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
         session.output().done(answer, "Role " + name + " created");
     }
 
     static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role delete command requires role name as its argument");
-        JsonObject answer = session.ask("auth/role/delete", JsonObject.EMPTY.with("role", name));
+        Message answer = session.ask(V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
         session.output().done(answer, "Role " + name + " deleted");
     }
 
     static void listRoles(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "role list command requires no arguments");
-        JsonObject answer = session.ask("auth/role/list", JsonObject.EMPTY);
-        List<String> roles = answer.texts("roles");
+        AuthRoleListResponse answer = session.ask(V3Method.ROLES, AuthRoleListRequest.newBuilder());
+        List<String> roles = answer.getRolesList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> roles.forEach(output::line);
             case FIELDS -> {
-                output.header(answer);
+                output.header(answer.getHeader());
                 StringBuilder names = new StringBuilder("\"Roles\" :");
                 roles.forEach(role -> names.append(' ').append(GoStrings.quoted(JsonObject.utf8(role))));
                 output.line(names.toString());
@@ -178,23 +201,23 @@ final class V3AuthCommands {
 
     private static void role(String name, V3Session session)
             throws EtcdException, V3CommandException, InterruptedException {
-        JsonObject answer = session.ask("auth/role/get", JsonObject.EMPTY.with("role", name));
-        List<JsonObject> permissions = answer.objects("perm");
+        AuthRoleGetResponse answer = session.ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
+        List<Permission> permissions = answer.getPermList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {
                 output.line("Role " + name);
                 output.line("KV Read:");
-                ranges(permissions, "WRITE", output);
+                ranges(permissions, Permission.Type.WRITE, output);
                 output.line("KV Write:");
-                ranges(permissions, "READ", output);
+                ranges(permissions, Permission.Type.READ, output);
             }
             case FIELDS -> {
-                output.header(answer);
-                for (JsonObject permission : permissions) {
-                    output.field("PermType", " " + type(permission));
-                    output.field("Key", GoStrings.quoted(permission.bytes("key")));
-                    output.field("RangeEnd", GoStrings.quoted(permission.bytes("range_end")));
+                output.header(answer.getHeader());
+                for (Permission permission : permissions) {
+                    output.field("PermType", " " + permission.getPermType());
+                    output.bytesField("Key", permission.getKey());
+                    output.bytesField("RangeEnd", permission.getRangeEnd());
                 }
             }
             case JSON -> output.json(answer);
@@ -203,35 +226,25 @@ final class V3AuthCommands {
     }
 
     /** The ranges of all permissions but those of one type. */
-    private static void ranges(List<JsonObject> permissions, String butOf, V3Output output) {
+    private static void ranges(List<Permission> permissions, Permission.Type butOf, V3Output output) {
         permissions.stream()
-                .filter(permission -> !type(permission).equals(butOf))
+                .filter(permission -> permission.getPermType() != butOf)
                 .map(V3AuthCommands::range)
                 .forEach(range -> output.line("\t" + range));
     }
 
-    private static String type(JsonObject permission) {
-        String type = permission.text("permType");
-        return type.isEmpty() ? "READ" : type;
-    }
-
-    private static String range(JsonObject permission) {
-        byte[] key = permission.bytes("key");
-        byte[] end = permission.bytes("range_end");
-        if (end.length == 0) {
-            return text(key);
+    private static String range(Permission permission) {
+        String key = permission.getKey().toStringUtf8();
+        ByteString end = permission.getRangeEnd();
+        if (end.isEmpty()) {
+            return key;
         }
-        boolean isPrefix = Arrays.equals(end, V3Arguments.prefixEnd(key));
-        return range(text(key), end) + (isPrefix ? " (prefix " + text(key) + ")" : "");
+        boolean isPrefix = end.equals(V3Arguments.prefixEnd(permission.getKey()));
+        return range(key, end) + (isPrefix ? " (prefix " + key + ")" : "");
     }
 
-    private static String range(String key, byte[] end) {
-        boolean isOpen = Arrays.equals(end, new byte[1]);
-        return "[" + key + ", " + (isOpen ? "<open ended>" : text(end) + ")");
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+    private static String range(String key, ByteString end) {
+        return "[" + key + ", " + (end.equals(V3Arguments.ZERO_BYTE) ? "<open ended>" : end.toStringUtf8() + ")");
     }
 
     static void grantPermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -244,11 +257,14 @@ final class V3AuthCommands {
         if (!PERMISSIONS.contains(type)) {
             throw V3CommandException.arguments("invalid permission type: " + words.get(1));
         }
-        JsonObject permission =
-                session.arguments().range(words.subList(2, words.size())).with("permType", type);
-        JsonObject answer = session.ask(
-                "auth/role/grant",
-                JsonObject.EMPTY.with("name", words.getFirst()).with("perm", permission));
+        V3Arguments.Range range = session.arguments().range(words.subList(2, words.size()));
+        Permission.Builder permission = Permission.newBuilder()
+                .setPermType(Permission.Type.valueOf(type))
+                .setKey(range.key())
+                .setRangeEnd(range.end());
+        Message answer = session.ask(
+                V3Method.GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder().setName(words.getFirst()).setPerm(permission));
         session.output().done(answer, "Role " + words.getFirst() + " updated");
     }
 
@@ -258,10 +274,14 @@ final class V3AuthCommands {
             throw V3CommandException.arguments(
                     "role revoke-permission command requires role name and key [endkey] as its argument");
         }
-        JsonObject range = session.arguments().range(words.subList(1, words.size()));
-        JsonObject answer = session.ask("auth/role/revoke", range.with("role", words.getFirst()));
-        byte[] end = range.bytes("range_end");
-        String what = end.length == 0 ? "key " + words.get(1) : "range " + range(words.get(1), end);
+        V3Arguments.Range range = session.arguments().range(words.subList(1, words.size()));
+        Message answer = session.ask(
+                V3Method.REVOKE_PERMISSION,
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(words.getFirst())
+                        .setKey(range.key())
+                        .setRangeEnd(range.end()));
+        String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
         session.output().done(answer, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 

@@ -1,13 +1,27 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.http.GatewayStream;
 import io.e3fx.launcher.client.http.JsonObject;
-import java.nio.charset.StandardCharsets;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.launcher.client.v3.V3Stream;
+import io.e3fx.messages.LeaseGrantRequest;
+import io.e3fx.messages.LeaseGrantResponse;
+import io.e3fx.messages.LeaseKeepAliveRequest;
+import io.e3fx.messages.LeaseKeepAliveResponse;
+import io.e3fx.messages.LeaseLeasesRequest;
+import io.e3fx.messages.LeaseLeasesResponse;
+import io.e3fx.messages.LeaseRevokeRequest;
+import io.e3fx.messages.LeaseRevokeResponse;
+import io.e3fx.messages.LeaseStatus;
+import io.e3fx.messages.LeaseTimeToLiveRequest;
+import io.e3fx.messages.LeaseTimeToLiveResponse;
+import io.e3fx.messages.ResponseHeader;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** {@code lease}: grants, renews, shows and revokes leases. */
@@ -15,6 +29,9 @@ final class V3LeaseCommands {
 
     private static final String NOT_FOUND = "etcdserver: requested lease not found";
     private static final String BAD_ID = "bad lease ID arg (%s), expecting ID in Hex";
+
+    /** What all responses about one lease have. */
+    private record Lease(ResponseHeader header, long id, long ttlSeconds) {}
 
     private V3LeaseCommands() {}
 
@@ -42,27 +59,27 @@ final class V3LeaseCommands {
         if (!ttl.matches("-?[0-9]{1,18}")) {
             throw V3CommandException.arguments("bad TTL (" + syntax("ParseInt", ttl) + ")");
         }
-        JsonObject answer;
+        LeaseGrantResponse answer;
         try {
-            answer = session.ask("lease/grant", JsonObject.EMPTY.with("TTL", ttl));
+            answer = session.ask(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
         } catch (EtcdException e) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "failed to grant lease (" + V3Session.problem(e) + ")");
         }
         show(
                 session,
-                answer,
-                "lease " + shown(answer) + " granted with TTL(" + answer.number("TTL") + "s)",
-                flat(answer)
-                        .with("ID", answer.number("ID"))
-                        .with("TTL", answer.number("TTL"))
+                new Lease(answer.getHeader(), answer.getID(), answer.getTTL()),
+                "lease " + shown(answer.getID()) + " granted with TTL(" + answer.getTTL() + "s)",
+                header -> header.with("ID", answer.getID())
+                        .with("TTL", answer.getTTL())
                         .with("Error", ""));
     }
 
     static void revoke(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease revoke command needs 1 argument");
         try {
-            JsonObject answer = session.ask("lease/revoke", JsonObject.EMPTY.with("ID", id));
+            LeaseRevokeResponse answer =
+                    session.ask(V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
             session.output().done(answer, "lease " + shown(id) + " revoked");
         } catch (EtcdException e) {
             throw new V3CommandException(
@@ -73,11 +90,13 @@ final class V3LeaseCommands {
     static void timeToLive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease timetolive command needs lease ID as argument");
         boolean hasKeys = session.arguments().is(V3Flag.KEYS);
-        JsonObject answer =
-                ask(session, "lease/timetolive", JsonObject.EMPTY.with("ID", id).with("keys", hasKeys));
-        long ttl = answer.number("TTL");
-        long granted = answer.number("grantedTTL");
-        List<String> keys = answer.texts("keys");
+        LeaseTimeToLiveResponse answer = ask(
+                session,
+                V3Method.TIME_TO_LIVE,
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(hasKeys));
+        long ttl = answer.getTTL();
+        long granted = answer.getGrantedTTL();
+        List<ByteString> keys = answer.getKeysList();
         String sentence = "lease "
                 + shown(id)
                 + " granted with TTL("
@@ -87,29 +106,26 @@ final class V3LeaseCommands {
                 + "s)"
                 + (hasKeys
                         ? keys.stream()
-                                .map(V3LeaseCommands::text)
+                                .map(ByteString::toStringUtf8)
                                 .collect(Collectors.joining(" ", ", attached keys([", "])"))
                         : "");
         show(
                 session,
-                answer,
+                new Lease(answer.getHeader(), answer.getID(), ttl),
                 ttl < 0 && granted == 0 ? "lease " + shown(id) + " already expired" : sentence,
-                flat(answer)
-                        .with("id", id)
+                header -> header.with("id", id)
                         .with("ttl", ttl)
                         .with("granted-ttl", granted)
-                        .with("keys", keys.isEmpty() ? JsonObject.NULL : keys));
+                        .with("keys", V3Output.toJson(answer).fields().getOrDefault("keys", JsonObject.NULL)));
         if (session.output().format() == V3Output.Format.FIELDS) {
             session.output().field("GrantedTTL", granted);
-            keys.forEach(key -> session.output().textField("Key", text(key)));
+            keys.forEach(key -> session.output().bytesField("Key", key));
         }
     }
 
     static void list(V3Session session) throws V3CommandException, InterruptedException {
-        JsonObject answer = ask(session, "lease/leases", JsonObject.EMPTY);
-        List<Long> ids = answer.objects("leases").stream()
-                .map(lease -> lease.number("ID"))
-                .toList();
+        LeaseLeasesResponse answer = ask(session, V3Method.LEASES, LeaseLeasesRequest.newBuilder());
+        List<Long> ids = answer.getLeasesList().stream().map(LeaseStatus::getID).toList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {
@@ -117,11 +133,11 @@ final class V3LeaseCommands {
                 ids.forEach(id -> output.line(shown(id)));
             }
             case FIELDS -> {
-                output.header(answer);
+                output.header(answer.getHeader());
                 ids.forEach(id -> output.field("ID", id));
             }
             case JSON ->
-                output.json(flat(answer)
+                output.json(V3Output.toJson(answer.getHeader())
                         .with(
                                 "leases",
                                 ids.stream()
@@ -136,8 +152,8 @@ final class V3LeaseCommands {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
         boolean isOnce = session.arguments().is(V3Flag.ONCE);
         while (true) {
-            JsonObject answer = renewed(session, id);
-            long ttl = answer.number("TTL");
+            LeaseKeepAliveResponse answer = renewed(session, id);
+            long ttl = answer.getTTL();
             if (ttl <= 0) {
                 if (isOnce) {
                     throw new V3CommandException(V3CommandException.NO_CONNECTION, NOT_FOUND);
@@ -149,9 +165,9 @@ final class V3LeaseCommands {
             }
             show(
                     session,
-                    answer,
+                    new Lease(answer.getHeader(), id, ttl),
                     "lease " + shown(id) + " keepalived with TTL(" + ttl + ")",
-                    flat(answer).with("ID", id).with("TTL", ttl));
+                    header -> header.with("ID", id).with("TTL", ttl));
             if (isOnce) {
                 return;
             }
@@ -159,34 +175,40 @@ final class V3LeaseCommands {
         }
     }
 
-    private static JsonObject renewed(V3Session session, long id) throws V3CommandException, InterruptedException {
-        try (GatewayStream stream = session.open("lease/keepalive", JsonObject.EMPTY.with("ID", id))) {
-            return stream.next().orElse(JsonObject.EMPTY);
+    private static LeaseKeepAliveResponse renewed(V3Session session, long id)
+            throws V3CommandException, InterruptedException {
+        try (V3Stream<LeaseKeepAliveResponse> stream = session.open(
+                V3Method.KEEP_ALIVE.asRead(), LeaseKeepAliveRequest.newBuilder().setID(id))) {
+            return stream.first();
         } catch (EtcdException e) {
             throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));
         }
     }
 
-    /** Prints an answer about one lease. */
-    private static void show(V3Session session, JsonObject answer, String sentence, JsonObject json)
+    /**
+     * Prints a response about one lease.
+     *
+     * @param json adds its fields to those of the header, which etcdctl does not nest here
+     */
+    private static void show(V3Session session, Lease lease, String sentence, UnaryOperator<JsonObject> json)
             throws V3CommandException {
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> output.line(sentence);
             case FIELDS -> {
-                output.header(answer);
-                output.field("ID", answer.number("ID"));
-                output.field("TTL", answer.number("TTL"));
+                output.header(lease.header());
+                output.field("ID", lease.id());
+                output.field("TTL", lease.ttlSeconds());
             }
-            case JSON -> output.json(json);
+            case JSON -> output.json(json.apply(V3Output.toJson(lease.header())));
             case TABLE -> throw output.unsupported();
         }
     }
 
-    private static JsonObject ask(V3Session session, String method, JsonObject question)
+    private static <A extends Message> A ask(V3Session session, V3Method<A> method, Message.Builder request)
             throws V3CommandException, InterruptedException {
         try {
-            return session.ask(method, question);
+            return session.ask(method, request);
         } catch (EtcdException e) {
             throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));
         }
@@ -194,19 +216,6 @@ final class V3LeaseCommands {
 
     private static long id(V3Session session, String problem) throws V3CommandException {
         return id(session.arguments().words(1, problem).getFirst(), BAD_ID);
-    }
-
-    /** The header's fields beside those of the answer, as etcdctl has them here. */
-    private static JsonObject flat(JsonObject answer) {
-        return answer.object("header");
-    }
-
-    private static String text(String base64) {
-        return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
-    }
-
-    private static String shown(JsonObject answer) {
-        return shown(answer.number("ID"));
     }
 
     private static String shown(long id) {

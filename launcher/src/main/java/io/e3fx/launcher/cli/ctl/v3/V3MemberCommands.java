@@ -1,8 +1,27 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.Member;
+import io.e3fx.messages.MemberAddRequest;
+import io.e3fx.messages.MemberAddResponse;
+import io.e3fx.messages.MemberListRequest;
+import io.e3fx.messages.MemberListResponse;
+import io.e3fx.messages.MemberPromoteRequest;
+import io.e3fx.messages.MemberPromoteResponse;
+import io.e3fx.messages.MemberRemoveRequest;
+import io.e3fx.messages.MemberRemoveResponse;
+import io.e3fx.messages.MemberUpdateRequest;
+import io.e3fx.messages.MemberUpdateResponse;
+import io.e3fx.messages.MoveLeaderRequest;
+import io.e3fx.messages.MoveLeaderResponse;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,11 +33,17 @@ final class V3MemberCommands {
 
     private static final String NO_ID = "member ID is not provided";
 
+    private record EndpointStatus(String endpoint, StatusResponse status) {
+        JsonObject toJson() {
+            return JsonObject.EMPTY.with("Endpoint", endpoint).with("Status", V3Output.toJson(status));
+        }
+    }
+
     private V3MemberCommands() {}
 
     static void list(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        JsonObject answer = session.ask("cluster/member/list", JsonObject.EMPTY);
-        List<JsonObject> members = answer.objects("members");
+        MemberListResponse answer = session.ask(V3Method.MEMBERS, MemberListRequest.newBuilder());
+        List<Member> members = answer.getMembersList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE, TABLE ->
@@ -26,13 +51,13 @@ final class V3MemberCommands {
                         List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"),
                         members.stream().map(V3MemberCommands::row).toList());
             case FIELDS -> {
-                output.header(answer);
-                for (JsonObject member : members) {
-                    output.field("ID", Long.toUnsignedString(member.number("ID")));
-                    output.textField("Name", member.text("name"));
-                    member.texts("peerURLs").forEach(url -> output.textField("PeerURL", url));
-                    member.texts("clientURLs").forEach(url -> output.textField("ClientURL", url));
-                    output.field("IsLearner", member.is("isLearner"));
+                output.header(answer.getHeader());
+                for (Member member : members) {
+                    output.field("ID", Long.toUnsignedString(member.getID()));
+                    output.textField("Name", member.getName());
+                    member.getPeerURLsList().forEach(url -> output.textField("PeerURL", url));
+                    member.getClientURLsList().forEach(url -> output.textField("ClientURL", url));
+                    output.field("IsLearner", member.getIsLearner());
                     output.line("");
                 }
             }
@@ -40,14 +65,14 @@ final class V3MemberCommands {
         }
     }
 
-    private static List<String> row(JsonObject member) {
+    private static List<String> row(Member member) {
         return List.of(
-                shown(member.number("ID")),
-                member.text("name").isEmpty() ? "unstarted" : "started",
-                member.text("name"),
-                String.join(",", member.texts("peerURLs")),
-                String.join(",", member.texts("clientURLs")),
-                Boolean.toString(member.is("isLearner")));
+                shown(member.getID()),
+                member.getName().isEmpty() ? "unstarted" : "started",
+                member.getName(),
+                String.join(",", member.getPeerURLsList()),
+                String.join(",", member.getClientURLsList()),
+                Boolean.toString(member.getIsLearner()));
     }
 
     static void add(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -64,18 +89,19 @@ final class V3MemberCommands {
             throw V3CommandException.arguments(problem.toString());
         }
         String name = words.getFirst();
-        JsonObject request = JsonObject.EMPTY.with("peerURLs", peerUrls(session));
-        JsonObject answer = session.ask(
-                "cluster/member/add",
-                session.arguments().is(V3Flag.LEARNER) ? request.with("isLearner", true) : request);
-        long id = answer.object("member").number("ID");
+        MemberAddResponse answer = session.ask(
+                V3Method.MEMBER_ADD,
+                MemberAddRequest.newBuilder()
+                        .addAllPeerURLs(peerUrls(session))
+                        .setIsLearner(session.arguments().is(V3Flag.LEARNER)));
+        long id = answer.getMember().getID();
         V3Output output = session.output();
-        output.doneWithoutFields(answer, changed(id, "added to", answer));
+        output.doneWithoutFields(answer, changed(id, "added to", answer.getHeader()));
         if (output.isSimple()) {
             List<String> cluster = new ArrayList<>();
-            for (JsonObject member : answer.objects("members")) {
-                String shown = member.number("ID") == id ? name : member.text("name");
-                member.texts("peerURLs").forEach(url -> cluster.add(shown + "=" + url));
+            for (Member member : answer.getMembersList()) {
+                String shown = member.getID() == id ? name : member.getName();
+                member.getPeerURLsList().forEach(url -> cluster.add(shown + "=" + url));
             }
             output.line("");
             variable(output, "ETCD_NAME", name);
@@ -94,27 +120,28 @@ final class V3MemberCommands {
 
     static void remove(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer = session.ask("cluster/member/remove", JsonObject.EMPTY.with("ID", unsigned(id)));
-        session.output().doneWithoutFields(answer, changed(id, "removed from", answer));
+        MemberRemoveResponse answer = session.ask(
+                V3Method.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id));
+        session.output().doneWithoutFields(answer, changed(id, "removed from", answer.getHeader()));
     }
 
     static void update(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer = session.ask(
-                "cluster/member/update",
-                JsonObject.EMPTY.with("ID", unsigned(id)).with("peerURLs", peerUrls(session)));
-        session.output().doneWithoutFields(answer, changed(id, "updated in", answer));
+        MemberUpdateResponse answer = session.ask(
+                V3Method.MEMBER_UPDATE,
+                MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(session)));
+        session.output().doneWithoutFields(answer, changed(id, "updated in", answer.getHeader()));
     }
 
     static void promote(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        JsonObject answer = session.ask("cluster/member/promote", JsonObject.EMPTY.with("ID", unsigned(id)));
-        session.output().doneWithoutFields(answer, changed(id, "promoted in", answer));
+        MemberPromoteResponse answer = session.ask(
+                V3Method.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id));
+        session.output().doneWithoutFields(answer, changed(id, "promoted in", answer.getHeader()));
     }
 
-    private static String changed(long id, String how, JsonObject answer) {
-        return String.format(
-                "Member %16x %s cluster %16x", id, how, answer.object("header").number("cluster_id"));
+    private static String changed(long id, String how, ResponseHeader header) {
+        return String.format("Member %16x %s cluster %16x", id, how, header.getClusterId());
     }
 
     private static List<String> peerUrls(V3Session session) throws V3CommandException {
@@ -135,11 +162,6 @@ final class V3MemberCommands {
         }
     }
 
-    /** A number that the gateway takes whole. */
-    private static String unsigned(long id) {
-        return Long.toUnsignedString(id);
-    }
-
     private static String shown(long id) {
         return Long.toHexString(id);
     }
@@ -150,8 +172,8 @@ final class V3MemberCommands {
         if (!session.arguments().is(V3Flag.CLUSTER)) {
             return session.endpoints();
         }
-        return session.ask("cluster/member/list", JsonObject.EMPTY).objects("members").stream()
-                .flatMap(member -> member.texts("clientURLs").stream())
+        return session.ask(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
+                .flatMap(member -> member.getClientURLsList().stream())
                 .toList();
     }
 
@@ -192,11 +214,11 @@ final class V3MemberCommands {
     /** Reads a key through consensus; that the user may not read it is an answer, too. */
     private static JsonObject health(String endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
-        JsonObject question = JsonObject.EMPTY.withBytes("key", JsonObject.utf8("health"));
+        RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
         long began = System.nanoTime();
         String problem = "";
         try {
-            session.askAt(endpoint, "kv/range", question);
+            session.askAt(endpoint, V3Method.RANGE, request);
         } catch (RefusedException e) {
             problem = V3Session.problem(e);
             problem = problem.equals("etcdserver: permission denied") ? "" : problem;
@@ -219,12 +241,12 @@ final class V3MemberCommands {
     }
 
     static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        List<JsonObject> all = new ArrayList<>();
+        List<EndpointStatus> all = new ArrayList<>();
         List<String> endpoints = endpoints(session);
         for (String endpoint : endpoints) {
             try {
-                JsonObject status = session.askAt(endpoint, "maintenance/status", JsonObject.EMPTY);
-                all.add(JsonObject.EMPTY.with("Endpoint", endpoint).with("Status", status));
+                StatusResponse status = session.askAt(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+                all.add(new EndpointStatus(endpoint, status));
             } catch (EtcdException e) {
                 session.console()
                         .err()
@@ -249,41 +271,41 @@ final class V3MemberCommands {
                                 "errors"),
                         all.stream().map(V3MemberCommands::statusRow).toList());
             case FIELDS -> all.forEach(one -> statusFields(one, output));
-            case JSON -> output.json(all);
+            case JSON -> output.json(all.stream().map(EndpointStatus::toJson).toList());
         }
         if (all.size() < endpoints.size()) {
             throw new V3CommandException(V3CommandException.FAILED, "");
         }
     }
 
-    private static List<String> statusRow(JsonObject one) {
-        JsonObject status = one.object("Status");
-        long id = status.object("header").number("member_id");
+    private static List<String> statusRow(EndpointStatus one) {
+        StatusResponse status = one.status();
+        long id = status.getHeader().getMemberId();
         return List.of(
-                one.text("Endpoint"),
+                one.endpoint(),
                 shown(id),
-                status.text("version"),
-                GoStrings.size(status.number("dbSize")),
-                Boolean.toString(status.number("leader") == id),
-                Boolean.toString(status.is("isLearner")),
-                Long.toString(status.number("raftTerm")),
-                Long.toString(status.number("raftIndex")),
-                Long.toString(status.number("raftAppliedIndex")),
-                String.join(", ", status.texts("errors")));
+                status.getVersion(),
+                GoStrings.size(status.getDbSize()),
+                Boolean.toString(status.getLeader() == id),
+                Boolean.toString(status.getIsLearner()),
+                Long.toString(status.getRaftTerm()),
+                Long.toString(status.getRaftIndex()),
+                Long.toString(status.getRaftAppliedIndex()),
+                String.join(", ", status.getErrorsList()));
     }
 
-    private static void statusFields(JsonObject one, V3Output output) {
-        JsonObject status = one.object("Status");
-        output.header(status);
-        output.textField("Version", status.text("version"));
-        output.field("DBSize", status.number("dbSize"));
-        output.field("Leader", Long.toUnsignedString(status.number("leader")));
-        output.field("IsLearner", status.is("isLearner"));
-        output.field("RaftIndex", status.number("raftIndex"));
-        output.field("RaftTerm", status.number("raftTerm"));
-        output.field("RaftAppliedIndex", status.number("raftAppliedIndex"));
-        output.field("Errors", "[" + String.join(" ", status.texts("errors")) + "]");
-        output.textField("Endpoint", one.text("Endpoint"));
+    private static void statusFields(EndpointStatus one, V3Output output) {
+        StatusResponse status = one.status();
+        output.header(status.getHeader());
+        output.textField("Version", status.getVersion());
+        output.field("DBSize", status.getDbSize());
+        output.field("Leader", Long.toUnsignedString(status.getLeader()));
+        output.field("IsLearner", status.getIsLearner());
+        output.field("RaftIndex", status.getRaftIndex());
+        output.field("RaftTerm", status.getRaftTerm());
+        output.field("RaftAppliedIndex", status.getRaftAppliedIndex());
+        output.field("Errors", "[" + String.join(" ", status.getErrorsList()) + "]");
+        output.textField("Endpoint", one.endpoint());
         output.line("");
     }
 
@@ -298,11 +320,13 @@ final class V3MemberCommands {
             throw V3CommandException.arguments(V3LeaseCommands.syntax("ParseUint", target));
         }
         for (String endpoint : session.endpoints()) {
-            JsonObject status = session.askAt(endpoint, "maintenance/status", JsonObject.EMPTY);
-            long leader = status.number("leader");
-            if (leader == status.object("header").number("member_id")) {
-                JsonObject answer = session.askAt(
-                        endpoint, "maintenance/transfer-leadership", JsonObject.EMPTY.with("targetID", unsigned(id)));
+            StatusResponse status = session.askAt(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+            long leader = status.getLeader();
+            if (leader == status.getHeader().getMemberId()) {
+                MoveLeaderResponse answer = session.askAt(
+                        endpoint,
+                        V3Method.MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder().setTargetID(id));
                 session.output()
                         .doneWithoutFields(answer, "Leadership transferred from " + shown(leader) + " to " + shown(id));
                 return;

@@ -1,13 +1,19 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.ResponseOp;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,31 +28,11 @@ final class V3Output {
         TABLE
     }
 
-    /** Numbers of 64 bits: strings in the gateway's JSON, numbers in etcdctl's. */
-    private static final Set<String> NUMBERS = Set.of(
-            "cluster_id",
-            "member_id",
-            "revision",
-            "raft_term",
-            "create_revision",
-            "mod_revision",
-            "version",
-            "lease",
-            "count",
-            "deleted",
-            "ID",
-            "TTL",
-            "dbSize",
-            "dbSizeInUse",
-            "leader",
-            "raftIndex",
-            "raftTerm",
-            "raftAppliedIndex");
-
-    /** Words of the gateway's JSON that are numbers in etcdctl's. */
-    private static final Map<String, Map<String, Integer>> WORDS = Map.of(
-            "type", Map.of("DELETE", 1),
-            "permType", Map.of("WRITE", 1, "READWRITE", 2));
+    /** The names of a transaction's responses in etcdctl's JSON, which are those of Go's types. */
+    private static final Map<String, String> OPERATIONS = Map.of(
+            "response_put", "ResponsePut",
+            "response_range", "ResponseRange",
+            "response_delete_range", "ResponseDeleteRange");
 
     private final Console console;
     private final Format format;
@@ -91,38 +77,47 @@ final class V3Output {
     }
 
     void textField(String name, String value) {
-        field(name, GoStrings.quoted(JsonObject.utf8(value)));
+        bytesField(name, ByteString.copyFromUtf8(value));
+    }
+
+    void bytesField(String name, ByteString value) {
+        field(name, GoStrings.quoted(value.toByteArray()));
     }
 
     /** The lines of {@code -w fields} that all answers begin with. */
-    void header(JsonObject answer) {
-        JsonObject header = answer.object("header");
-        field("ClusterID", Long.toUnsignedString(header.number("cluster_id")));
-        field("MemberID", Long.toUnsignedString(header.number("member_id")));
-        field("Revision", header.number("revision"));
-        field("RaftTerm", header.number("raft_term"));
+    void header(ResponseHeader header) {
+        field("ClusterID", Long.toUnsignedString(header.getClusterId()));
+        field("MemberID", Long.toUnsignedString(header.getMemberId()));
+        field("Revision", header.getRevision());
+        field("RaftTerm", header.getRaftTerm());
     }
 
-    void json(JsonObject message) {
-        line(etcdctls(message).toString());
+    void json(Message message) {
+        json(toJson(message));
     }
 
-    void json(List<JsonObject> messages) {
-        line(messages.stream().map(message -> etcdctls(message).toString()).collect(Collectors.joining(",", "[", "]")));
+    void json(JsonObject object) {
+        line(object.toString());
+    }
+
+    void json(List<JsonObject> objects) {
+        line(objects.stream().map(JsonObject::toString).collect(Collectors.joining(",", "[", "]")));
     }
 
     /** An answer that says no more than that it was done: a sentence, or its header. */
-    void done(JsonObject answer, String sentence) throws V3CommandException {
+    void done(Message answer, String sentence) throws V3CommandException {
         switch (format) {
             case SIMPLE -> line(sentence);
-            case FIELDS -> header(answer);
+            case FIELDS ->
+                header((ResponseHeader)
+                        answer.getField(answer.getDescriptorForType().findFieldByName("header")));
             case JSON -> json(answer);
             case TABLE -> throw unsupported();
         }
     }
 
     /** The same of those that etcdctl prints no fields of. */
-    void doneWithoutFields(JsonObject answer, String sentence) throws V3CommandException {
+    void doneWithoutFields(Message answer, String sentence) throws V3CommandException {
         if (format == Format.FIELDS) {
             throw unsupported();
         }
@@ -170,25 +165,26 @@ final class V3Output {
                 .collect(Collectors.joining("|", "|", "|"));
     }
 
-    /** With numbers as numbers. */
-    private static JsonObject etcdctls(JsonObject message) {
-        JsonObject result = JsonObject.EMPTY;
-        for (Map.Entry<String, Object> field : message.fields().entrySet()) {
-            String name = field.getKey();
-            Object value = switch (field.getValue()) {
-                case JsonObject object -> etcdctls(object);
-                case List<?> list ->
-                    list.stream()
-                            .map(e -> e instanceof JsonObject o ? etcdctls(o) : e)
-                            .toList();
-                case String text when NUMBERS.contains(name) && text.matches("-?[0-9]+") -> new BigInteger(text);
-                case String text
-                when WORDS.containsKey(name) ->
-                    WORDS.getOrDefault(name, Map.of()).getOrDefault(text, 0);
-                case Object other -> other;
-            };
-            result = result.with(name, value);
+    /** A message as Go's {@code json.Marshal} writes it: enums and 64-bit integers are numbers. */
+    static JsonObject toJson(Message message) {
+        JsonObject json = JsonObject.EMPTY;
+        for (Map.Entry<FieldDescriptor, Object> set : message.getAllFields().entrySet()) {
+            String name = set.getKey().getName();
+            json = json.with(OPERATIONS.getOrDefault(name, name), toJson(set.getKey(), set.getValue()));
         }
-        return result;
+        return message instanceof ResponseOp ? JsonObject.EMPTY.with("Response", json) : json;
+    }
+
+    private static Object toJson(FieldDescriptor field, Object value) {
+        return switch (value) {
+            case Message part -> toJson(part);
+            case List<?> list ->
+                list.stream().map(element -> toJson(field, element)).toList();
+            case ByteString bytes -> Base64.getEncoder().encodeToString(bytes.toByteArray());
+            case EnumValueDescriptor constant -> constant.getNumber();
+            case Long number
+            when field.getType() == FieldDescriptor.Type.UINT64 -> new BigInteger(Long.toUnsignedString(number));
+            default -> value;
+        };
     }
 }

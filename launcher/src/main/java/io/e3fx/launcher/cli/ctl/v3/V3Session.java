@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.Message;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.ClientLimits;
@@ -10,14 +11,16 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.UnavailableException;
-import io.e3fx.launcher.client.http.GatewayClient;
-import io.e3fx.launcher.client.http.GatewayStream;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.launcher.client.v3.V3Calls;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.launcher.client.v3.V3Stream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,12 +32,10 @@ final class V3Session implements AutoCloseable {
     /** The time for an option of 0, which means no limit. */
     private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
-    private static final String NO_LOGIN_NEEDED = "etcdserver: authentication is not enabled";
-
     private final Console console;
     private final V3Arguments arguments;
     private final V3Output output;
-    private @Nullable GatewayClient client;
+    private @Nullable V3Client client;
 
     V3Session(Console console, V3Arguments arguments) throws V3CommandException {
         this.console = console;
@@ -54,20 +55,23 @@ final class V3Session implements AutoCloseable {
         return output;
     }
 
-    /** Asks the first member that answers. */
-    JsonObject ask(String method, JsonObject question) throws EtcdException, V3CommandException, InterruptedException {
-        return client().ask(method, question);
+    /** Calls the first member that responds. */
+    <A extends Message> A ask(V3Method<A> method, Message.Builder request)
+            throws EtcdException, V3CommandException, InterruptedException {
+        return calls().ask(method, request.build()).value();
     }
 
-    /** Asks one member. */
-    JsonObject askAt(String endpoint, String method, JsonObject question)
+    /** Calls one member. */
+    <A extends Message> A askAt(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return client().askAt(parsed(endpoint), method, question);
+        return calls().via(Endpoint.parse(endpoint))
+                .ask(method, request.build())
+                .value();
     }
 
-    GatewayStream open(String method, JsonObject question)
+    <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return client().open(method, question);
+        return calls().stream(method, request.build());
     }
 
     /** The members to ask, as they were typed. */
@@ -77,27 +81,21 @@ final class V3Session implements AutoCloseable {
                 .toList();
     }
 
-    private GatewayClient client() throws EtcdException, V3CommandException, InterruptedException {
+    /** Logs in first, because a rejected login has its own exit status. */
+    private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
-            List<Endpoint> endpoints =
-                    endpoints().stream().map(V3Session::parsed).toList();
-            GatewayClient made = new GatewayClient(endpoints, options());
-            client = made;
+            client = new V3Client(endpoints().stream().map(Endpoint::parse).toList(), options());
             try {
-                made.logIn();
+                client.calls().logIn();
             } catch (RefusedException e) {
-                if (!problem(e).equals(NO_LOGIN_NEEDED)) {
-                    throw new V3CommandException(V3CommandException.NO_CONNECTION, problem(e));
-                }
+                throw new V3CommandException(V3CommandException.NO_CONNECTION, problem(e));
             }
         }
-        return client;
+        return client.calls();
     }
 
     private ClientOptions options() throws V3CommandException {
-        ClientOptions options = ClientOptions.defaults()
-                .withLimits(ClientLimits.defaults()
-                        .withTimeouts(limit(V3Flag.DIAL_TIMEOUT), limit(V3Flag.COMMAND_TIMEOUT)));
+        ClientOptions options = ClientOptions.defaults().withLimits(limits());
         try {
             TlsFiles files = new TlsFiles(file(V3Flag.CACERT), file(V3Flag.CERT), file(V3Flag.KEY));
             if (!files.equals(TlsFiles.none())) {
@@ -119,6 +117,20 @@ final class V3Session implements AutoCloseable {
         return new Credentials(user.substring(0, colon), user.substring(colon + 1));
     }
 
+    private ClientLimits limits() {
+        ClientLimits defaults = ClientLimits.defaults();
+        Duration timeout = limit(V3Flag.COMMAND_TIMEOUT);
+        // A call is idle while it waits for its response.
+        Duration idleTimeout = Collections.max(List.of(timeout, defaults.idleTimeout()));
+        return new ClientLimits(
+                limit(V3Flag.DIAL_TIMEOUT),
+                timeout,
+                idleTimeout,
+                defaults.maxReplyBytes(),
+                defaults.maxEventBytes(),
+                defaults.maxTargetBytes());
+    }
+
     private Duration limit(V3Flag flag) {
         Duration time = arguments.time(flag);
         return time.isPositive() ? time : NO_TIMEOUT;
@@ -126,10 +138,6 @@ final class V3Session implements AutoCloseable {
 
     private Optional<Path> file(V3Flag flag) {
         return Optional.of(arguments.text(flag)).filter(name -> !name.isEmpty()).map(Path::of);
-    }
-
-    private static Endpoint parsed(String endpoint) {
-        return Endpoint.parse(endpoint);
     }
 
     /** A failure in etcd's words, or in ours when no member answered. */
@@ -150,7 +158,7 @@ final class V3Session implements AutoCloseable {
     }
 
     private static String problem(Attempt attempt) {
-        return attempt.kind() == Attempt.Kind.FAULT ? attempt.problem() : attempt.toString();
+        return attempt.httpStatus().isPresent() ? attempt.problem() : attempt.toString();
     }
 
     @Override

@@ -1,7 +1,13 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.Compare;
+import io.e3fx.messages.Compare.CompareResult;
+import io.e3fx.messages.Compare.CompareTarget;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.TxnRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,8 +27,11 @@ final class V3TxnCommand {
 
     private static final Pattern WORD = Pattern.compile(GoStrings.QUOTED + "|'([^']*)'|([^'\"\\s]\\S*)");
 
-    private static final Map<String, String> RESULTS =
-            Map.of("=", "EQUAL", "!=", "NOT_EQUAL", ">", "GREATER", "<", "LESS");
+    private static final Map<String, CompareResult> RESULTS = Map.of(
+            "=", CompareResult.EQUAL,
+            "!=", CompareResult.NOT_EQUAL,
+            ">", CompareResult.GREATER,
+            "<", CompareResult.LESS);
 
     private final CtlV3 ctl;
 
@@ -34,15 +43,17 @@ final class V3TxnCommand {
         session.arguments().words(0, "txn command does not accept argument");
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(session.console().in(), StandardCharsets.UTF_8));
-        List<JsonObject> comparisons = new ArrayList<>();
+        TxnRequest.Builder request = TxnRequest.newBuilder();
         for (String line : part("compares:", in, session)) {
-            comparisons.add(comparison(line));
+            request.addCompare(comparison(line));
         }
-        JsonObject request = JsonObject.EMPTY
-                .with("compare", comparisons)
-                .with("success", operations(part("success requests (get, put, del):", in, session)))
-                .with("failure", operations(part("failure requests (get, put, del):", in, session)));
-        KeyOutput.of(session).transaction(session.ask("kv/txn", request));
+        for (String line : part("success requests (get, put, del):", in, session)) {
+            request.addSuccess(operation(line));
+        }
+        for (String line : part("failure requests (get, put, del):", in, session)) {
+            request.addFailure(operation(line));
+        }
+        KeyOutput.of(session).transaction(session.ask(V3Method.TXN, request));
     }
 
     /** The lines up to an empty one. */
@@ -64,23 +75,23 @@ final class V3TxnCommand {
         }
     }
 
-    static JsonObject comparison(String line) throws V3CommandException {
+    private static Compare.Builder comparison(String line) throws V3CommandException {
         Matcher parts = COMPARISON.matcher(line);
         if (!parts.matches()) {
             throw bad("malformed comparison: " + line);
         }
-        String result = RESULTS.get(parts.group(3));
+        CompareResult result = RESULTS.get(parts.group(3));
         if (result == null) {
             throw bad("malformed comparison: " + line + " (=, !=, < or > is expected)");
         }
         byte[] value = GoStrings.unquoted(parts.group(4));
-        JsonObject comparison =
-                JsonObject.EMPTY.with("result", result).withBytes("key", GoStrings.unquoted(parts.group(2)));
+        Compare.Builder compare =
+                Compare.newBuilder().setResult(result).setKey(ByteString.copyFrom(GoStrings.unquoted(parts.group(2))));
         return switch (parts.group(1)) {
-            case "val", "value" -> comparison.with("target", "VALUE").withBytes("value", value);
-            case "ver", "version" -> comparison.with("target", "VERSION").with("version", number(value, line));
-            case "c", "create" -> comparison.with("target", "CREATE").with("create_revision", number(value, line));
-            case "m", "mod" -> comparison.with("target", "MOD").with("mod_revision", number(value, line));
+            case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFrom(value));
+            case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(value, line));
+            case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number(value, line));
+            case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number(value, line));
             case String other -> throw bad("malformed comparison: " + line + " (unknown target " + other + ")");
         };
     }
@@ -93,32 +104,23 @@ final class V3TxnCommand {
         }
     }
 
-    private List<JsonObject> operations(List<String> lines) throws V3CommandException {
-        List<JsonObject> operations = new ArrayList<>();
-        for (String line : lines) {
-            List<String> words = words(line);
-            if (words.size() < 2) {
-                throw bad("invalid txn compare request: " + line);
-            }
-            V3Arguments arguments;
-            try {
-                arguments = ctl.arguments(words);
-            } catch (PicocliException _) {
-                throw bad("invalid txn request: " + line);
-            }
-            operations.add(
-                    switch (words.getFirst()) {
-                        case "put" -> operation("request_put", V3KeyCommands.wholePut(arguments));
-                        case "get" -> operation("request_range", V3KeyCommands.get(arguments));
-                        case "del" -> operation("request_delete_range", V3KeyCommands.delete(arguments));
-                        default -> throw bad("invalid txn request: " + line);
-                    });
+    private RequestOp.Builder operation(String line) throws V3CommandException {
+        List<String> words = words(line);
+        if (words.size() < 2) {
+            throw bad("invalid txn compare request: " + line);
         }
-        return operations;
-    }
-
-    private static JsonObject operation(String kind, JsonObject request) {
-        return JsonObject.EMPTY.with(kind, request);
+        V3Arguments arguments;
+        try {
+            arguments = ctl.arguments(words);
+        } catch (PicocliException _) {
+            throw bad("invalid txn request: " + line);
+        }
+        return switch (words.getFirst()) {
+            case "put" -> RequestOp.newBuilder().setRequestPut(V3KeyCommands.wholePut(arguments));
+            case "get" -> RequestOp.newBuilder().setRequestRange(V3KeyCommands.get(arguments));
+            case "del" -> RequestOp.newBuilder().setRequestDeleteRange(V3KeyCommands.delete(arguments));
+            default -> throw bad("invalid txn request: " + line);
+        };
     }
 
     private static List<String> words(String line) {

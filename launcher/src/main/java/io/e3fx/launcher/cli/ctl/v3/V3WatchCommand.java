@@ -2,8 +2,11 @@ package io.e3fx.launcher.cli.ctl.v3;
 
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.UnavailableException;
-import io.e3fx.launcher.client.http.GatewayStream;
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.launcher.client.v3.V3Stream;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
+import io.e3fx.messages.WatchResponse;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,11 +17,14 @@ final class V3WatchCommand {
 
     private final KeyOutput output;
     private final V3Session session;
-    private long nextRevision;
 
-    private V3WatchCommand(V3Session session) {
+    /** Its start revision follows the printed events, so that it resumes the watch. */
+    private final WatchCreateRequest.Builder request;
+
+    private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {
         this.session = session;
         this.output = KeyOutput.of(session);
+        this.request = request;
     }
 
     static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -33,45 +39,59 @@ final class V3WatchCommand {
         if (words.size() > 1 && arguments.is(V3Flag.PREFIX)) {
             throw V3CommandException.arguments("`range_end` and `--prefix` are mutually exclusive");
         }
-        JsonObject range = arguments.range(words);
-        V3WatchCommand watch = new V3WatchCommand(session);
-        watch.nextRevision = arguments.number(V3Flag.REV);
-        watch.follow(arguments.is(V3Flag.PREV_KV) ? range.with("prev_kv", true) : range);
+        V3Arguments.Range range = arguments.range(words);
+        WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .setStartRevision(arguments.number(V3Flag.REV))
+                .setPrevKv(arguments.is(V3Flag.PREV_KV));
+        new V3WatchCommand(session, request).follow();
     }
 
-    private void follow(JsonObject range) throws EtcdException, V3CommandException, InterruptedException {
+    /** Resumes a lost stream at the next member; fails when no member opens one. */
+    private void follow() throws EtcdException, V3CommandException, InterruptedException {
         while (true) {
-            JsonObject request = range.with("start_revision", nextRevision);
-            try (GatewayStream stream = session.open("watch", JsonObject.EMPTY.with("create_request", request))) {
-                Optional<JsonObject> message = stream.next();
-                while (message.isPresent()) {
-                    show(message.get());
-                    message = stream.next();
-                }
-            } catch (UnavailableException e) {
-                // The next member goes on from there; if none answers, opening says so.
-                if (nextRevision == 0) {
-                    throw e;
+            try (V3Stream<WatchResponse> stream =
+                    session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(request))) {
+                Optional<WatchResponse> response = Optional.of(stream.first());
+                while (response.isPresent()) {
+                    show(response.get());
+                    response = next(stream);
                 }
             }
         }
     }
 
-    private void show(JsonObject message) throws V3CommandException {
-        long revision = message.object("header").number("revision");
-        if (message.is("created")) {
-            nextRevision = nextRevision == 0 ? revision + 1 : nextRevision;
-            return;
+    /** Joins the fragments of a large response; absent when the stream has ended or is lost. */
+    private static Optional<WatchResponse> next(V3Stream<WatchResponse> stream)
+            throws EtcdException, InterruptedException {
+        WatchResponse.Builder whole = WatchResponse.newBuilder();
+        try {
+            for (Optional<WatchResponse> part = stream.next(); part.isPresent(); part = stream.next()) {
+                whole.mergeFrom(part.get());
+                if (!part.get().getFragment()) {
+                    return Optional.of(whole.build());
+                }
+            }
+            return Optional.empty();
+        } catch (UnavailableException _) {
+            return Optional.empty();
         }
-        if (message.is("canceled")) {
-            String reason = message.text("cancel_reason");
-            boolean isCompacted = message.number("compact_revision") > 0;
-            session.console().err().println("watch was canceled (" + (isCompacted ? COMPACTED : reason) + ")");
-        }
-        output.events(message);
-        if (message.is("canceled")) {
+    }
+
+    private void show(WatchResponse response) throws V3CommandException {
+        if (response.getCanceled()) {
+            String reason = response.getCompactRevision() > 0 ? COMPACTED : response.getCancelReason();
+            session.console().err().println("watch was canceled (" + reason + ")");
+            output.events(response);
             throw new V3CommandException(V3CommandException.ENDED_BY_MEMBER, "watch is canceled by the server");
         }
-        nextRevision = Math.max(nextRevision, revision + 1);
+        if (response.getEventsCount() > 0) {
+            output.events(response);
+            // The header's revision is ahead of the events while the watch catches up.
+            request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
+        } else if (request.getStartRevision() == 0) {
+            request.setStartRevision(response.getHeader().getRevision() + 1);
+        }
     }
 }

@@ -1,0 +1,139 @@
+package io.e3fx.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.RealEtcdCluster;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With {@code ETCDCTL_API=3}, ctl works on real etcd where the JSON gateway does not. */
+class CtlGrpcIT {
+
+    private static final CommandRun OK = new CommandRun(0, "OK\n", "");
+
+    private final Map<String, String> environment = new HashMap<>(Map.of("ETCDCTL_API", "3"));
+    private final List<Process> started = new ArrayList<>();
+    private final List<Integer> ports = ClusterFixture.freePorts(3);
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void needsEtcd() throws InterruptedException {
+        assumeThat(RealEtcdCluster.isInstalled())
+                .as("etcd is not installed; Debian has it in etcd-server")
+                .isTrue();
+        environment.put("ETCDCTL_COMMAND_TIMEOUT", "30s");
+        environment.put("ETCDCTL_DIAL_TIMEOUT", "30s");
+    }
+
+    @AfterEach
+    void stop() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
+    @Test
+    void worksWithoutTheGateway() throws Exception {
+        startEtcd("http", "--enable-grpc-gateway=false");
+
+        assertThat(ctl("put a b")).isEqualTo(OK);
+        assertThat(ctl("get a").out()).isEqualTo("a\nb\n");
+    }
+
+    @Test
+    void worksOnAGrpcOnlyPort() throws Exception {
+        Process help = new ProcessBuilder("etcd", "--help").redirectErrorStream(true).start();
+        assumeThat(new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .as("this etcd has no separate port for HTTP")
+                .contains("--listen-client-http-urls");
+        startEtcd("http", "--listen-client-http-urls=http://127.0.0.1:" + ports.get(2));
+
+        assertThat(ctl("put a b")).isEqualTo(OK);
+        assertThat(ctl("get a").out()).isEqualTo("a\nb\n");
+    }
+
+    @Test
+    void theClientCertificateNamesTheUser() throws Exception {
+        environment.put("ETCDCTL_CACERT", pem("ca"));
+        environment.put("ETCDCTL_CERT", pem("client-ec"));
+        environment.put("ETCDCTL_KEY", pem("client-ec-key"));
+        startEtcd(
+                "https",
+                "--cert-file=" + pem("server"),
+                "--key-file=" + pem("server-key"),
+                "--trusted-ca-file=" + pem("ca"),
+                "--client-cert-auth");
+        for (String command : List.of(
+                "user add root:secret",
+                "user add client-ec --no-password",
+                "role add team",
+                "role grant-permission team readwrite team/ --prefix",
+                "user grant-role client-ec team",
+                "auth enable")) {
+            assertThat(ctl(command).err()).as(command).isEmpty();
+        }
+
+        assertThat(ctl("put team/a b")).isEqualTo(OK);
+        assertThat(ctl("put other b")).isEqualTo(new CommandRun(1, "", "Error: etcdserver: permission denied\n"));
+    }
+
+    /** In a process of its own, which resolves names from a file and shows any warning of the JVM. */
+    @Test
+    void aWriteSkipsAnEndpointWhoseHostIsUnknown() throws Exception {
+        startEtcd("http");
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+        String endpoints = "--endpoints=gone.invalid:" + ports.getFirst() + ",127.0.0.1:" + ports.getFirst();
+        ProcessBuilder builder =
+                CommandProcess.builder(folder, "ctl", endpoints, "put", "a", "b").redirectErrorStream(true);
+        builder.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+        builder.environment().putAll(environment);
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        Process put = builder.start();
+        started.add(put);
+
+        assertThat(put.getInputStream()).asString(StandardCharsets.UTF_8).isEqualToNormalizingNewlines("OK\n");
+        assertThat(put.waitFor()).isZero();
+    }
+
+    private void startEtcd(String scheme, String... flags) throws Exception {
+        String client = scheme + "://127.0.0.1:" + ports.get(0);
+        String peer = "http://127.0.0.1:" + ports.get(1);
+        ProcessBuilder builder = new ProcessBuilder(
+                        "etcd",
+                        "--data-dir=" + folder.resolve("data"),
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=default=" + peer)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
+        builder.command().addAll(List.of(flags));
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
+        started.add(builder.start());
+        environment.put("ETCDCTL_ENDPOINTS", client);
+        ClusterFixture.await(
+                "etcd is healthy",
+                ClusterFixture.PATIENCE,
+                () -> ctl("endpoint health").status() == 0);
+    }
+
+    private CommandRun ctl(String arguments) {
+        return CommandRun.of(environment, ("ctl " + arguments).split(" "));
+    }
+
+    private static String pem(String name) {
+        return Path.of("src/test/resources/tls", name + ".pem").toAbsolutePath().toString();
+    }
+}

@@ -18,6 +18,7 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.connect.ClusterClients;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -187,7 +188,10 @@ class ArchitectureTest {
             .that()
             .doNotHaveFullyQualifiedName("io.e3fx.app.session.Clients")
             .should()
-            .callConstructorWhere(target(owner(assignableTo(ClusterClient.class))));
+            .callConstructorWhere(target(owner(assignableTo(ClusterClient.class))))
+            .orShould()
+            .dependOnClassesThat()
+            .belongToAnyOf(ClusterClients.class);
 
     @ArchTest
     static final ArchRule onlyLocalStartsProcesses = noClasses()

@@ -212,7 +212,8 @@ abstract class V3LeaseScenarios extends V3Window {
     }
 
     private List<String> leaseKeys() {
-        return FxExtension.onFx(() -> List.copyOf(
-                driver.robot().lookup("#leases-keys").<String>queryListView().getItems()));
+        return FxExtension.onFx(() -> driver.robot().lookup("#leases-keys").queryListView().getItems().stream()
+                .map(Object::toString)
+                .toList());
     }
 }

@@ -122,7 +122,7 @@ abstract class V3Scenarios extends V3Window {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         // The finished task selects its target, which must not happen after the next step.
-        driver.await("the end of the move", () -> driver.showsToast("10 of 10 done"));
+        driver.await("the end of the move", () -> driver.showsToast("3 of 3 done"));
         assertThat(get("app:data:user:name")).isEqualTo("two");
         assertThat(get("app:db:host")).isEmpty();
 

@@ -13,11 +13,19 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
@@ -213,6 +221,28 @@ abstract class HistoryScenarios extends V3Window {
         driver.await("the report", LONG, () -> driver.showsToast("50,000 of 50,000 done"));
         assertThat(count("/many/")).isEqualTo(50_000);
         assertThat(get("/many/49999")).isEqualTo(value + 49_999);
+    }
+
+    @Test
+    @Tag("long")
+    void anOlderDeletionIsFoundOnlyOnRequest() throws Exception {
+        put("/old/a", "1");
+        delete("/old/");
+        try (V3Client writer = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
+                ExecutorService threads = Executors.newFixedThreadPool(32)) {
+            Callable<Object> put = () -> writer.write(new Write.Set(Key.of("/busy"), Bytes.EMPTY, Ttl.NONE));
+            for (Future<Object> done : threads.invokeAll(Collections.nCopies(10_000, put))) {
+                done.get();
+            }
+        }
+        connect();
+        run(AppCommand.DELETED);
+        driver.await("nothing", () -> driver.showsPartly("No deleted keys were found. Only revisions 4 to 10,003"));
+        assertThat(FxExtension.onFx(() -> driver.isUsable("#dialog-action"))).isFalse();
+        driver.click("#past-further");
+        driver.await("the deletion", () -> driver.shows("Revision 3: 1 key\n/old/a") && value().equals("1"));
+        assertThat(driver.count("#past-further")).isZero();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 
     private void run(AppCommand command) {

@@ -213,9 +213,10 @@ class KeyHistoryIT {
             client.maintenance().compact(newest);
             return null;
         };
-        assertThatThrownBy(() -> children(pinned, "/pin", compact)).hasMessageContaining("compacted");
+        // The root is read in several ranges.
+        assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
         assertThatThrownBy(() -> pinned.readAll(List.of(Key.of("/pin/b")))).hasMessageContaining("compacted");
-        assertThatThrownBy(() -> children(pinned, "/", () -> null)).hasMessageContaining("compacted");
+        assertThatThrownBy(() -> children(pinned, "/pin", () -> null)).hasMessageContaining("compacted");
     }
 
     @Test
@@ -285,11 +286,6 @@ class KeyHistoryIT {
         @Override
         public void child(KeyNode child) {
             found.add(child.key() + "=" + child.value().orElse(Bytes.EMPTY).text());
-        }
-
-        @Override
-        public boolean wantsValues() {
-            return false;
         }
 
         @Override

@@ -161,8 +161,11 @@ class ArchitectureTest {
             .areAssignableTo(V2Client.class);
 
     @ArchTest
-    static final ArchRule whoWritesKeysDoesItThroughTheJournal =
-            noClasses().that().doNotHaveSimpleName("ClusterViewModel").should().callMethod(KeyspaceSession.class, "keys");
+    static final ArchRule whoWritesKeysDoesItThroughTheJournal = noClasses()
+            .that()
+            .doNotHaveSimpleName("ClusterViewModel")
+            .should()
+            .callMethod(KeyspaceSession.class, "keys");
 
     @ArchTest
     static final ArchRule featuresUseTheInterfaceOfASession = noClasses()

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** The way to a member, which a test can cut and mend: hands bytes on from a port of its own. Thread-safe. */
 public final class CuttableProxy implements AutoCloseable {
@@ -34,7 +34,7 @@ public final class CuttableProxy implements AutoCloseable {
     private record Delayed(Socket member, byte[] bytes) {}
 
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final Pattern END_STREAM = Pattern.compile("(?s)\\x00{4}\\x01.{4}\\z");
+    private static final int FRAME_HEADER_BYTES = 9;
     private static final byte[] HTTP2_METHOD = {'P', 'R', 'I'};
 
     private final ServerSocket front;
@@ -196,14 +196,14 @@ public final class CuttableProxy implements AutoCloseable {
         }
     }
 
-    /** Reads on to the empty HTTP/2 frame with which the client ends a gRPC request, if that comes within a second. */
+    /** Reads on to the HTTP/2 frame with which the client ends a gRPC request, if that comes within a second. */
     private static byte[] wholeRequest(Socket client, byte[] buffer, int count) throws IOException {
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         client.setSoTimeout(1000);
         try {
             for (int read = count; read >= 0; read = client.getInputStream().read(buffer)) {
                 request.write(buffer, 0, read);
-                if (END_STREAM.matcher(request.toString(StandardCharsets.ISO_8859_1)).find()) {
+                if (endsStream(request.toByteArray())) {
                     break;
                 }
             }
@@ -211,6 +211,19 @@ public final class CuttableProxy implements AutoCloseable {
             // The request ended in another way.
         }
         return request.toByteArray();
+    }
+
+    /** Whether these are whole frames, of which the last is a DATA frame with END_STREAM. */
+    private static boolean endsStream(byte[] frames) {
+        ByteBuffer in = ByteBuffer.wrap(frames);
+        for (int at = 0; at + FRAME_HEADER_BYTES <= frames.length; ) {
+            int end = at + FRAME_HEADER_BYTES + (in.getInt(at) >>> Byte.SIZE);
+            if (end == frames.length) {
+                return frames[at + 3] == 0 && (frames[at + 4] & 1) != 0;
+            }
+            at = end;
+        }
+        return false;
     }
 
     private synchronized void countAndHold(boolean isResponse) throws InterruptedException {

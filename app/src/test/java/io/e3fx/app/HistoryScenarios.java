@@ -58,11 +58,13 @@ abstract class HistoryScenarios extends V3Window {
 
         openRevision("2");
         driver.await("the first version", () -> value().equals("first") && rows().contains("a first"));
-        assertThat(driver.shows("Version 1") && driver.shows("Lease " + Lease.name(2748))).isTrue();
+        assertThat(driver.shows("Version 1") && driver.shows("Lease " + Lease.name(2748)))
+                .isTrue();
         assertThat(driver.count("#revision-tree .ttl")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#past-copy-value");
-        driver.await("the copy", () -> "first".equals(Clipboard.getSystemClipboard().getString()));
+        driver.await(
+                "the copy", () -> "first".equals(Clipboard.getSystemClipboard().getString()));
 
         driver.click(".past-value #value");
         driver.type("x");
@@ -174,7 +176,8 @@ abstract class HistoryScenarios extends V3Window {
         Credentials ann = new Credentials("ann", "pass");
         Accounts accounts;
         try (V3Client root = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults())) {
-            Permission mine = new Permission(new Permission.Keys.Prefix(Bytes.of("/app/mine/")), Permission.Access.READ_WRITE);
+            Permission mine =
+                    new Permission(new Permission.Keys.Prefix(Bytes.of("/app/mine/")), Permission.Access.READ_WRITE);
             for (AccountChange change : List.of(
                     new AccountChange.AddRole("mine"),
                     new AccountChange.Allow("mine", mine),

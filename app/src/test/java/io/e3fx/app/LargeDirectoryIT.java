@@ -48,7 +48,9 @@ class LargeDirectoryIT extends V3Window {
         for (String list : List.of("#key-tree", "#directory-table")) {
             driver.await("the first value", () -> texts(list).contains("value 0"));
             driver.await("its TTL", () -> texts(list).stream().anyMatch(text -> text.startsWith("2 h")));
-            driver.robot().interact(() -> driver.robot().lookup(list).<LineFlow<?>>query().scrollBy(Integer.MAX_VALUE));
+            driver.robot()
+                    .interact(() ->
+                            driver.robot().lookup(list).<LineFlow<?>>query().scrollBy(Integer.MAX_VALUE));
             driver.await("the last value", () -> texts(list).contains("value " + (KEYS - 1)));
         }
         assertThat(requests("LeaseTimeToLive")).isEqualTo(1);

@@ -102,7 +102,8 @@ abstract class OneTabScenarios extends V3Window {
         putV2("/two", "2");
         openPage(ApiVersion.V2);
         String id = driver.workspace().cluster().session().clusterId().orElseThrow();
-        restart(() -> Files.writeString(folder.resolve("settings.json"), """
+        restart(() -> Files.writeString(
+                folder.resolve("settings.json"), """
                 {"version":1,
                  "tabs":[{"cluster":"ID","paths":["/two"],"shown":"/two"},
                          {"cluster":"ID-v3","paths":["/three"],"shown":"/three"}],
@@ -165,8 +166,8 @@ abstract class OneTabScenarios extends V3Window {
 
     private void assertNoV2Words() {
         List<String> words = FxExtension.onFx(() -> driver.robot().lookup(Driver::isShown).queryAll().stream()
-                .flatMap(node -> Stream.of(
-                        node.getAccessibleText(), node instanceof Labeled labeled ? labeled.getText() : null))
+                .flatMap(node ->
+                        Stream.of(node.getAccessibleText(), node instanceof Labeled labeled ? labeled.getText() : null))
                 .filter(Objects::nonNull)
                 .toList());
         assertThat(words)
@@ -176,7 +177,11 @@ abstract class OneTabScenarios extends V3Window {
 
     private void connectByAddress() {
         driver.click("#address");
-        driver.robot().interact(() -> driver.robot().lookup("#address").queryTextInputControl().setText(member.url()));
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#address")
+                        .queryTextInputControl()
+                        .setText(member.url()));
         driver.click("#connect");
         driver.await("the tab", Scenarios.START, driver::hasWorkspace);
     }

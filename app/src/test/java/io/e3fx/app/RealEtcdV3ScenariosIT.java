@@ -58,8 +58,12 @@ class RealEtcdV3ScenariosIT extends V3Scenarios {
         assertThat(driver.isInTree("/later")).isFalse();
         // It gets revision 3, as the save before the restore did.
         etcdctl("put", "/k", "theirs");
-        assertThat(FxExtension.onFx(() ->
-                        driver.workspace().cluster().changes().journalProperty().get().nextUndo()))
+        assertThat(FxExtension.onFx(() -> driver.workspace()
+                        .cluster()
+                        .changes()
+                        .journalProperty()
+                        .get()
+                        .nextUndo()))
                 .isEmpty();
         driver.reveal("/k");
         driver.await("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is untouched"));

@@ -282,7 +282,13 @@ abstract class SecuredScenarios {
         driver.click("#dialog-action");
         driver.await(
                 "her tab",
-                () -> driver.workspace().cluster().session().accounts().orElseThrow().user().equals(Optional.of("ann")));
+                () -> driver.workspace()
+                        .cluster()
+                        .session()
+                        .accounts()
+                        .orElseThrow()
+                        .user()
+                        .equals(Optional.of("ann")));
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
         driver.reveal("/team/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));

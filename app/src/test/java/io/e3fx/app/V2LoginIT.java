@@ -39,7 +39,8 @@ class V2LoginIT {
         try (OneMember member = OneMember.ofEtcd(folder).awaitServing()) {
             List<Endpoint> endpoints = Endpoint.parseList(member.url());
             Credentials root = new Credentials("root", "r");
-            try (V2Client admin = new V2Client(endpoints, ClientOptions.defaults().withCredentials(root));
+            try (V2Client admin =
+                            new V2Client(endpoints, ClientOptions.defaults().withCredentials(root));
                     Session session = new Session(
                             ClusterAccess.of(endpoints).as(root, Accounts.UNKNOWN),
                             updates::add,
@@ -54,12 +55,14 @@ class V2LoginIT {
                 awaitUpdate(WatchUpdate.Live.class::isInstance);
 
                 admin.auth().changePassword("root", "changed");
-                awaitUpdate(update ->
-                        update instanceof WatchUpdate.Stale(var problem, var _) && problem.mayNeedLogin());
+                awaitUpdate(
+                        update -> update instanceof WatchUpdate.Stale(var problem, var _) && problem.mayNeedLogin());
                 awaitPolls(2);
                 requests.clear();
                 awaitPolls(4);
-                assertThat(requests).isNotEmpty().noneMatch(request -> request.toString().contains("/v2/keys"));
+                assertThat(requests)
+                        .isNotEmpty()
+                        .noneMatch(request -> request.toString().contains("/v2/keys"));
                 assertThat(views.take().upCount()).isEqualTo(1);
 
                 try (V2Client other = new V2Client(

@@ -189,7 +189,8 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         Session session = open(access);
-        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE))).isInstanceOf(WriteResult.Done.class);
+        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+                .isInstanceOf(WriteResult.Done.class);
         session.start();
         assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(Endpoint.parse(member.url()));
     }
@@ -283,7 +284,8 @@ class V3ConnectionIT {
 
         assertPassesTheCheck(access);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(Key.ROOT)).isFalse();
+        assertThat(session.accounts().orElseThrow().writableKeys().containsAnyIn(Key.ROOT))
+                .isFalse();
     }
 
     @Test

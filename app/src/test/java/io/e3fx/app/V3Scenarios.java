@@ -1,7 +1,5 @@
 package io.e3fx.app;
 
-import java.util.Map;
-import javafx.scene.input.Clipboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.events.EventsTool;
@@ -24,7 +22,9 @@ import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -287,7 +287,8 @@ abstract class V3Scenarios extends V3Window {
             driver.press(KeyCode.ENTER);
             driver.await("the value of " + row, () -> driver.value().equals("value of " + row));
             driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_PATH));
-            assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(exact);
+            assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                    .isEqualTo(exact);
         });
     }
 

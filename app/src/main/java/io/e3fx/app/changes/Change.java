@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param key the whole path
  * @param before what was there; absent when nothing was
  * @param after what is there since; absent when nothing is
- * @param modifiedIndex the index of the change; 0 when it is not known
+ * @param modRevision the index of the change; 0 when it is not known
  * @param refusal why it can not be undone; absent when it can
  */
 public record Change(
@@ -28,7 +28,7 @@ public record Change(
         Key key,
         Optional<KeyNode> before,
         Optional<KeyNode> after,
-        long modifiedIndex,
+        long modRevision,
         Optional<UndoRefusal> refusal) {
 
     /** What a change is to a person. */
@@ -72,7 +72,7 @@ public record Change(
                 event.node().key(),
                 event.prevNode(),
                 isRemoval ? Optional.empty() : Optional.of(event.node()),
-                event.node().modifiedIndex(),
+                event.node().modRevision(),
                 isOtherKind ? Optional.of(UndoRefusal.OTHER_KIND) : Optional.empty());
     }
 
@@ -84,7 +84,7 @@ public record Change(
                 node.key(),
                 Optional.of(node),
                 Optional.empty(),
-                event.node().modifiedIndex(),
+                event.node().modRevision(),
                 Optional.empty());
     }
 
@@ -117,11 +117,11 @@ public record Change(
     }
 
     private static Condition same(KeyNode node) {
-        return Condition.prevIndex(node.modifiedIndex());
+        return Condition.prevIndex(node.modRevision());
     }
 
     Change withRefusal(UndoRefusal why) {
-        return new Change(at, action, key, before, after, modifiedIndex, Optional.of(why));
+        return new Change(at, action, key, before, after, modRevision, Optional.of(why));
     }
 
     /** How many characters it holds, as the measure of its place in memory. */

@@ -59,7 +59,7 @@ final class ChangedDialog extends RequestDialog {
     private static String side(Optional<KeyNode> node, Texts texts) {
         return node.map(there -> texts.get(
                         there.isDirectory() ? "changes.conflict.directory" : "changes.conflict.value",
-                        Texts.number(there.modifiedIndex())))
+                        Texts.number(there.modRevision())))
                 .orElseGet(() -> texts.get("changes.conflict.nothing"));
     }
 }

@@ -129,7 +129,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                 .add(column(
                         "changes.column.index",
                         80,
-                        entry -> Texts.number(entry.items().getLast().change().modifiedIndex())));
+                        entry -> Texts.number(entry.items().getLast().change().modRevision())));
         table.getColumns().add(column("changes.column.state", 110, texts::state));
     }
 

@@ -81,8 +81,8 @@ public final class ChangesViewModel {
     }
 
     /** What was done when a change of the key was made through this window; absent if it was not. */
-    public Optional<TaskLabel.Activity> ownActivity(Key key, long modifiedIndex) {
-        return own.activity(key, modifiedIndex);
+    public Optional<TaskLabel.Activity> ownActivity(Key key, long modRevision) {
+        return own.activity(key, modRevision);
     }
 
     /** Takes the newest change back, or does again what was taken back last. */

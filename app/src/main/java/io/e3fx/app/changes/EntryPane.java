@@ -189,7 +189,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
             KeyNode there = node.get();
             String what = there.isDirectory()
                     ? texts.get("details.directory")
-                    : texts.get("changes.index", Texts.number(there.modifiedIndex()));
+                    : texts.get("changes.index", Texts.number(there.modRevision()));
             return there.ttl()
                     .map(ttl -> what + ", " + texts.get("changes.ttl", Durations.text(ttl)))
                     .orElse(what);

@@ -24,11 +24,11 @@ public final class Journal {
     }
 
     /** A state of a key that the cluster had once: for a directory, whose index stays, its time. */
-    private record Version(Bytes key, long modifiedIndex, Optional<Instant> expiration) {
+    private record Version(Bytes key, long modRevision, Optional<Instant> expiration) {
         static Version of(KeyNode node) {
             return node.isDirectory()
                     ? new Version(node.key().bytes(), 0, node.expiration())
-                    : new Version(node.key().bytes(), node.modifiedIndex(), Optional.empty());
+                    : new Version(node.key().bytes(), node.modRevision(), Optional.empty());
         }
     }
 

@@ -56,8 +56,12 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
                 number,
                 label,
                 items.with(index, new Item(item.change(), item.group(), state)),
-                undoneCount + Boolean.compare(state == State.UNDONE, item.state() == State.UNDONE),
-                refusedCount + Boolean.compare(state == State.REFUSED, item.state() == State.REFUSED));
+                undoneCount + difference(State.UNDONE, item.state(), state),
+                refusedCount + difference(State.REFUSED, item.state(), state));
+    }
+
+    private static int difference(State counted, State before, State after) {
+        return (after == counted ? 1 : 0) - (before == counted ? 1 : 0);
     }
 
     /** When the last of it was done. */

@@ -332,7 +332,7 @@ public final class JournaledKeys implements KeyAccess {
                         : List.of();
             }
             Optional<Revisions> revisions = revisions();
-            long revision = event.node().modifiedIndex();
+            long revision = event.node().modRevision();
             if (revisions.isEmpty()) {
                 own.note(event, label.activity());
             } else if (event.node().isDirectory() && !(write instanceof Write.DeleteTree)) {

@@ -30,7 +30,7 @@ final class OwnWrites {
 
     /** Takes in what a member has answered to a write. */
     void note(Event event, TaskLabel.Activity activity) {
-        note(event.node().modifiedIndex(), new Written(event.node().key(), activity));
+        note(event.node().modRevision(), new Written(event.node().key(), activity));
     }
 
     /** Takes in that all that was changed at this revision of the v3 API was changed here. */
@@ -46,8 +46,8 @@ final class OwnWrites {
     }
 
     /** What was done when this change of the key, or of a directory above it, was made here; absent if it was not. */
-    synchronized Optional<TaskLabel.Activity> activity(Key key, long modifiedIndex) {
-        return Optional.ofNullable(newest.get(modifiedIndex))
+    synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
+        return Optional.ofNullable(newest.get(modRevision))
                 .filter(written -> key.isAtOrBelow(written.key()))
                 .map(Written::activity);
     }

@@ -71,14 +71,14 @@ sealed interface UndoRequest {
                 to.key(),
                 to.value().orElse(Bytes.EMPTY),
                 new Ttl.Unchanged(Optional.of(new Ttl.Seconds(Math.max(1, left)))),
-                Condition.prevIndex(from.modifiedIndex())));
+                Condition.prevIndex(from.modRevision())));
     }
 
     private static UndoRequest remove(KeyNode node) {
         return new Send(
                 node.isDirectory()
                         ? new Write.DeleteDirectory(node.key())
-                        : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex())));
+                        : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modRevision())));
     }
 
     private static UndoRequest create(KeyNode node, Ttl ttl) {
@@ -92,7 +92,7 @@ sealed interface UndoRequest {
         if (from.isDirectory()) {
             return new SendIfSame(new Write.UpdateDirectory(to.key(), ttl), from);
         }
-        Condition same = Condition.prevIndex(from.modifiedIndex());
+        Condition same = Condition.prevIndex(from.modRevision());
         return new Send(
                 ttl instanceof Ttl.Seconds seconds && from.value().equals(to.value())
                         ? new Write.Refresh(to.key(), seconds, Optional.of(same))

@@ -139,8 +139,8 @@ final class UndoRun implements Job {
                     if (refusal == UndoRefusal.OUTCOME_UNKNOWN) {
                         group.stream()
                                 .filter(other -> other != item)
-                                .forEach(other -> task.skip(new TaskFailure.Impossible(
-                                        change(other).key(), UndoRefusal.ONLY_COPY)));
+                                .forEach(other -> task.skip(
+                                        new TaskFailure.Impossible(change(other).key(), UndoRefusal.ONLY_COPY)));
                     }
                     return Optional.empty();
                 }
@@ -194,7 +194,8 @@ final class UndoRun implements Job {
 
     private int item(List<List<Integer>> items, GroupWrite write) {
         return items.get(write.groupIndex()).stream()
-                .filter(item -> change(item).key().bytes().equals(write.write().key().bytes()))
+                .filter(item ->
+                        change(item).key().bytes().equals(write.write().key().bytes()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -10,8 +10,8 @@ import javafx.beans.value.ObservableValue;
 public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
 
     @Override
-    public Optional<String> way(Key key, long modifiedIndex) {
-        return changes.ownActivity(key, modifiedIndex).map(activity -> texts.get("activity." + activity + ".way"));
+    public Optional<String> way(Key key, long modRevision) {
+        return changes.ownActivity(key, modRevision).map(activity -> texts.get("activity." + activity + ".way"));
     }
 
     @Override

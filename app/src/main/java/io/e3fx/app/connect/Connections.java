@@ -77,7 +77,8 @@ public final class Connections {
     }
 
     private static List<Object> place(ConnectForm form) {
-        return List.of(form.addresses(), form.user(), form.start(), form.cautions().contains(WriteCaution.READ_ONLY));
+        return List.of(
+                form.addresses(), form.user(), form.start(), form.cautions().contains(WriteCaution.READ_ONLY));
     }
 
     /** This name, or with a number behind it that makes it new. */

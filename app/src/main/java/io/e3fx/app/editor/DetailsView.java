@@ -90,9 +90,9 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             return;
         }
         KeyNode now = node.get();
-        if (now.createdIndex() > 0) {
-            property("details.modifiedIndex", "modified-index", Texts.number(now.modifiedIndex()));
-            property("details.createdIndex", "created-index", Texts.number(now.createdIndex()));
+        if (now.createRevision() > 0) {
+            property("details.modifiedIndex", "modified-index", Texts.number(now.modRevision()));
+            property("details.createdIndex", "created-index", Texts.number(now.createRevision()));
         }
         if (now.version() > 0) {
             property("details.version", "version", Texts.number(now.version()));
@@ -120,10 +120,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         content.getChildren().add(Nodes.label(texts.get("details.curl"), "section-title", "later-section"));
         line(
                 "details.curl.get",
-                text.curl(
-                        node.isDirectory()
-                                ? requests.readBelow(node.key())
-                                : requests.read(node.key())));
+                text.curl(node.isDirectory() ? requests.readBelow(node.key()) : requests.read(node.key())));
         node.value()
                 .flatMap(value -> requests.save(node, value))
                 .ifPresent(save -> line("details.curl.swap", text.curl(save)));

@@ -135,7 +135,7 @@ final class DraftFiles {
     /** A file does not hold what was left of a time to live. */
     private static boolean isSame(Draft one, Draft other) {
         return one.text().equals(other.text())
-                && one.base().modifiedIndex() == other.base().modifiedIndex()
+                && one.base().modRevision() == other.base().modRevision()
                 && one.merge()
                         .map(UnfinishedMerge::progress)
                         .equals(other.merge().map(UnfinishedMerge::progress));

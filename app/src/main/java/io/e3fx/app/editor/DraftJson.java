@@ -74,7 +74,7 @@ final class DraftJson {
     }
 
     /** What the parts of a node are called. */
-    private record Names(String value, String modifiedIndex, String createdIndex, String expiration, String lease) {
+    private record Names(String value, String modRevision, String createRevision, String expiration, String lease) {
         static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
         static final Names THEIRS =
                 new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
@@ -82,8 +82,8 @@ final class DraftJson {
 
     private static void writeNode(JsonGenerator out, KeyNode node, Names names) {
         write(out, names.value(), node.value().orElse(Bytes.EMPTY));
-        out.writeNumberProperty(names.modifiedIndex(), node.modifiedIndex());
-        out.writeNumberProperty(names.createdIndex(), node.createdIndex());
+        out.writeNumberProperty(names.modRevision(), node.modRevision());
+        out.writeNumberProperty(names.createRevision(), node.createRevision());
         node.expiration().ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
         if (node.lease() != 0) {
             out.writeNumberProperty(names.lease(), node.lease());
@@ -98,8 +98,8 @@ final class DraftJson {
                 Optional.ofNullable(fields.get(names.expiration())).map(Instant::parse),
                 Optional.empty(),
                 List.of(),
-                Long.parseLong(field(fields, names.modifiedIndex())),
-                Long.parseLong(field(fields, names.createdIndex())),
+                Long.parseLong(field(fields, names.modRevision())),
+                Long.parseLong(field(fields, names.createRevision())),
                 Long.parseLong(fields.getOrDefault(names.lease(), "0")),
                 0);
     }

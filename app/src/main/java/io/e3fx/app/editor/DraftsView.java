@@ -96,7 +96,7 @@ public final class DraftsView extends StackPane implements AutoCloseable {
                             : texts.get(
                                     "drafts.line",
                                     draft.key(),
-                                    Texts.number(draft.base().modifiedIndex())));
+                                    Texts.number(draft.base().modRevision())));
             setGraphic(draft == null ? null : new IconView(Icon.KEY));
         }
     }

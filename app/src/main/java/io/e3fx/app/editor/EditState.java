@@ -57,7 +57,7 @@ public sealed interface EditState {
     /**
      * A draft is being written.
      *
-     * @param base what was read; its modifiedIndex is what a save compares with
+     * @param base what was read; its mod revision is what a save compares with
      * @param draft what was typed
      * @param theirs what the server has meanwhile, if that is another value
      * @param note what came of the last attempt to save
@@ -95,10 +95,10 @@ public sealed interface EditState {
         /**
          * The key was removed.
          *
-         * @param modifiedIndex of the removal; 0 when it is not known
+         * @param modRevision of the removal; 0 when it is not known
          * @param how what has removed it
          */
-        record Removed(long modifiedIndex, Removal how) implements Theirs {}
+        record Removed(long modRevision, Removal how) implements Theirs {}
 
         /** What has removed a key. */
         enum Removal {
@@ -183,7 +183,7 @@ public sealed interface EditState {
         record ServerChanged(KeyNode node) implements Input {}
 
         /** The watch says the key is gone. */
-        record ServerRemoved(Key key, long modifiedIndex, Theirs.Removal how) implements Input {}
+        record ServerRemoved(Key key, long modRevision, Theirs.Removal how) implements Input {}
 
         /** The draft is given up. */
         record Revert() implements Input {}

@@ -74,7 +74,7 @@ final class EditTransitions {
         return switch (state) {
             case Loading _, Gone _, Unreadable _, Viewing _ -> new Viewing(node);
             // A member that lags behind answers with what was there before the draft began.
-            case Editing editing when node.modifiedIndex() < editing.base().modifiedIndex() -> state;
+            case Editing editing when node.modRevision() < editing.base().modRevision() -> state;
             case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Comparing comparing -> compared(comparing, node);
             case Resolving resolving -> resolved(resolving, node);
@@ -100,7 +100,7 @@ final class EditTransitions {
 
     /** What the key holds now tells whether the save has happened after all. */
     private static EditState resolved(Resolving resolving, KeyNode node) {
-        boolean isMine = node.modifiedIndex() > resolving.base().modifiedIndex() && isValue(node, resolving.draft());
+        boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
         if (isMine) {
             return new Viewing(node, Remark.SAVED_AFTER_ALL);
         }
@@ -212,7 +212,7 @@ final class EditTransitions {
             return state;
         }
         return saving.theirs() instanceof Theirs.Changed changed
-                        && changed.node().modifiedIndex() > node.modifiedIndex()
+                        && changed.node().modRevision() > node.modRevision()
                 ? new Viewing(changed.node())
                 : new Viewing(node);
     }
@@ -228,7 +228,7 @@ final class EditTransitions {
             return state;
         }
         return switch (state) {
-            case Viewing viewing -> node.modifiedIndex() > viewing.node().modifiedIndex() ? new Viewing(node) : state;
+            case Viewing viewing -> node.modRevision() > viewing.node().modRevision() ? new Viewing(node) : state;
             case Gone _, Unreadable _ -> new Viewing(node);
             case Editing editing
             when isNews(node, editing.base(), editing.theirs()) ->
@@ -241,8 +241,8 @@ final class EditTransitions {
     }
 
     private static boolean isNews(KeyNode node, KeyNode base, Theirs theirs) {
-        long known = theirs instanceof Theirs.Changed changed ? changed.node().modifiedIndex() : base.modifiedIndex();
-        return node.modifiedIndex() > known;
+        long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
+        return node.modRevision() > known;
     }
 
     private static EditState serverRemoved(EditState state, Input.ServerRemoved removed) {
@@ -251,14 +251,12 @@ final class EditTransitions {
         }
         return switch (state) {
             case Viewing viewing ->
-                removed.modifiedIndex() > viewing.node().modifiedIndex()
-                        ? new Gone(removed.key(), removed.how())
-                        : state;
+                removed.modRevision() > viewing.node().modRevision() ? new Gone(removed.key(), removed.how()) : state;
             case Editing editing ->
                 new Editing(
                         editing.base(),
                         editing.draft(),
-                        new Theirs.Removed(removed.modifiedIndex(), removed.how()),
+                        new Theirs.Removed(removed.modRevision(), removed.how()),
                         editing.note());
             case Nothing _, Loading _, Gone _, Unreadable _, Saving _, Comparing _, Resolving _ -> state;
         };
@@ -295,6 +293,6 @@ final class EditTransitions {
     }
 
     private static Theirs newer(KeyNode known, KeyNode merged) {
-        return known.modifiedIndex() > merged.modifiedIndex() ? new Theirs.Changed(known) : SAME;
+        return known.modRevision() > merged.modRevision() ? new Theirs.Changed(known) : SAME;
     }
 }

@@ -73,10 +73,10 @@ final class EditorBanner {
     private void showMerging(EditState state, EditorPages.Page.Merging merging) {
         if (state instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
-                && now.modifiedIndex() > merging.theirs().modifiedIndex()) {
+                && now.modRevision() > merging.theirs().modRevision()) {
             banner.say(
                     Banner.Tone.WARNING,
-                    texts.get("banner.changedAgain.title", Texts.number(now.modifiedIndex())),
+                    texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
                     texts.get("banner.changedAgain.sentence"),
                     small(texts.get("banner.mergeAnew"), pages::merge));
         } else {
@@ -85,7 +85,7 @@ final class EditorBanner {
     }
 
     private void showRemark(EditState.Viewing viewing) {
-        String index = Texts.number(viewing.node().modifiedIndex());
+        String index = Texts.number(viewing.node().modRevision());
         switch (viewing.remark()) {
             case NONE -> banner.hide();
             case ALREADY_SO ->
@@ -125,7 +125,7 @@ final class EditorBanner {
                         texts.get("banner.alreadySo.title"),
                         texts.get(
                                 "banner.alreadySo.typed",
-                                Texts.number(changed.node().modifiedIndex())),
+                                Texts.number(changed.node().modRevision())),
                         small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());
             case Theirs.Same _ -> showNote(editing.note());
@@ -155,7 +155,7 @@ final class EditorBanner {
     }
 
     private void showRemoved(KeyNode base, Theirs.Removed removed) {
-        Optional<String> way = own.way(base.key(), removed.modifiedIndex());
+        Optional<String> way = own.way(base.key(), removed.modRevision());
         String whose = switch (removed.how()) {
             case UNKNOWN -> "banner.gone";
             case DELETED -> "banner.removed";
@@ -173,10 +173,10 @@ final class EditorBanner {
     private void showChanged(EditState.Editing editing, KeyNode now) {
         boolean isConflict = editing.note() instanceof Note.Conflict;
         String what = isConflict ? "banner.conflict" : "banner.changed";
-        Optional<String> way = own.way(now.key(), now.modifiedIndex());
+        Optional<String> way = own.way(now.key(), now.modRevision());
         banner.say(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
-                texts.get(what + (way.isPresent() ? ".own" : ".title"), Texts.number(now.modifiedIndex())),
+                texts.get(what + (way.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
                 way.map(words -> ownSentence(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
                 small(texts.get("banner.showTheirs"), pages::showTheirChange),
                 mergeButton(editing, now),

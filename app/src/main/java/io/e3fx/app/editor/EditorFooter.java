@@ -36,7 +36,7 @@ final class EditorFooter extends HBox {
         }
         boolean isDraft = state instanceof EditState.Editing editing && editing.isChanged();
         Nodes.show(draft, isDraft);
-        draft.setText(texts.get("editor.draft", Texts.number(node.modifiedIndex())));
+        draft.setText(texts.get("editor.draft", Texts.number(node.modRevision())));
     }
 
     private void count(Bytes value) {

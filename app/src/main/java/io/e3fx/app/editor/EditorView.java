@@ -191,7 +191,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     private Node compared(KeyNode base, Bytes text) {
         comparison.show(
-                texts.get("compare.draft", Texts.number(base.modifiedIndex())),
+                texts.get("compare.draft", Texts.number(base.modRevision())),
                 ByteKind.readable(base.value().orElse(Bytes.EMPTY)),
                 ByteKind.readable(text));
         return comparison;
@@ -201,10 +201,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
-                            own.way(theirs.key(), theirs.modifiedIndex()).isPresent()
-                                    ? "compare.own"
-                                    : "compare.theirs",
-                            Texts.number(theirs.modifiedIndex())),
+                            own.way(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
+                            Texts.number(theirs.modRevision())),
                     ByteKind.readable(text),
                     ByteKind.readable(theirs.value().orElse(Bytes.EMPTY)));
             return comparison;

@@ -29,7 +29,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
  * One key: reads it when it is chosen, lays aside what is open or typed while others are looked at, saves by
- * compare-and-swap on the modifiedIndex that was read. Confined to the FX thread.
+ * compare-and-swap on the mod revision that was read. Confined to the FX thread.
  */
 public final class EditorViewModel {
 
@@ -285,7 +285,7 @@ public final class EditorViewModel {
             boolean isRestored = restoredKeys.contains(key);
             background.run(
                     () -> (isRestored ? mismatch(base) : Optional.<WriteResult>empty())
-                            .orElseGet(() -> access.save(key, draft, ttl, base.modifiedIndex())),
+                            .orElseGet(() -> access.save(key, draft, ttl, base.modRevision())),
                     result -> saved(key, result));
         }
     }
@@ -294,7 +294,7 @@ public final class EditorViewModel {
     private Optional<WriteResult> mismatch(KeyNode base) {
         return switch (access.read(base.key())) {
             case ReadResult.Found(KeyNode now, long _)
-            when now.modifiedIndex() == base.modifiedIndex() && now.value().equals(base.value()) -> Optional.empty();
+            when now.modRevision() == base.modRevision() && now.value().equals(base.value()) -> Optional.empty();
             case ReadResult.Found found -> Optional.of(new WriteResult.Conflict(base.key(), Optional.of(found.node())));
             case ReadResult.Missing _ -> Optional.of(new WriteResult.Conflict(base.key(), Optional.empty()));
             case ReadResult.Failed failed -> Optional.of(new WriteResult.NotDone(failed.problem()));
@@ -323,7 +323,7 @@ public final class EditorViewModel {
         for (Key key : watched) {
             if (event.node().isDirectory() ? key.isAtOrBelow(changed) : key.equals(changed)) {
                 Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
-                handle(key, new Input.ServerRemoved(key, event.node().modifiedIndex(), how));
+                handle(key, new Input.ServerRemoved(key, event.node().modRevision(), how));
             }
         }
     }

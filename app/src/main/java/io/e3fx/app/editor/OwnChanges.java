@@ -13,7 +13,7 @@ public interface OwnChanges {
      *
      * @param key the key, which may have been removed with a directory above it
      */
-    Optional<String> way(Key key, long modifiedIndex);
+    Optional<String> way(Key key, long modRevision);
 
     /** Changes whenever more is known. */
     ObservableValue<?> known();

@@ -21,15 +21,15 @@ final class EventRing {
     /** Characters of all values together: what a desktop does not feel. */
     static final long MOST_CHARACTERS = 8L << 20;
 
-    private record Id(long modifiedIndex, Bytes key) {
+    private record Id(long modRevision, Bytes key) {
         static Id of(Event event) {
-            return new Id(event.node().modifiedIndex(), event.node().key().bytes());
+            return new Id(event.node().modRevision(), event.node().key().bytes());
         }
     }
 
     private final Watch place;
     private final NavigableMap<Id, SeenEvent> events =
-            new TreeMap<>(Comparator.comparingLong(Id::modifiedIndex).thenComparing(Id::key));
+            new TreeMap<>(Comparator.comparingLong(Id::modRevision).thenComparing(Id::key));
     private long characters;
     private boolean isCut;
 

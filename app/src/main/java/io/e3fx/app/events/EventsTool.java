@@ -156,12 +156,12 @@ public final class EventsTool implements EventsView.Actions, Tool {
                                 .clusterId()
                                 .equals(cluster.session().clusterId()))
                         .anyMatch(other ->
-                                other.isOwn(event.node().key(), event.node().modifiedIndex()));
+                                other.isOwn(event.node().key(), event.node().modRevision()));
     }
 
     @Override
     public boolean isOwn(Event event) {
-        return cluster.isOwn(event.node().key(), event.node().modifiedIndex());
+        return cluster.isOwn(event.node().key(), event.node().modRevision());
     }
 
     @Override

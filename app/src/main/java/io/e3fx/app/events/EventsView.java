@@ -188,7 +188,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
                         seen -> seen.seenAt().map(TIME::format).orElseGet(() -> texts.get("events.earlier"))));
         table.getColumns()
                 .add(column(
-                        "index", 85, seen -> Texts.number(seen.event().node().modifiedIndex())));
+                        "index", 100, seen -> Texts.number(seen.event().node().modRevision())));
         TableColumn<SeenEvent, String> kind = column("kind", 115, seen -> texts.get("events." + seen.kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
@@ -278,7 +278,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
             comparison.show(
                     texts.get(
                             "events.compare",
-                            Texts.number(event.orElseThrow().node().modifiedIndex())),
+                            Texts.number(event.orElseThrow().node().modRevision())),
                     before.map(ByteKind::readable).orElse(""),
                     after.map(ByteKind::readable).orElse(""));
         }

@@ -35,9 +35,9 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
      */
     static boolean isOfCluster(Event event) {
         return event.node().isDirectory()
-                ? event.node().createdIndex() > 0
+                ? event.node().createRevision() > 0
                 : event.action().isRemoval()
                         || event.prevNode().isPresent()
-                        || event.node().createdIndex() == event.node().modifiedIndex();
+                        || event.node().createRevision() == event.node().modRevision();
     }
 }

@@ -175,7 +175,9 @@ final class ExportDialog extends RequestDialog {
         return texts.join(
                 texts.get("export.summary", ready.keyCount()),
                 ready.revision().isPresent()
-                        ? texts.get("export.revision", String.valueOf(ready.revision().getAsLong()))
+                        ? texts.get(
+                                "export.revision",
+                                String.valueOf(ready.revision().getAsLong()))
                         : "",
                 ready.keyCount() > FileLimits.MOST_KEYS ? texts.get("export.notImportable", FileLimits.MOST_KEYS) : "");
     }

@@ -12,6 +12,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -188,7 +189,8 @@ public final class ExportViewModel implements AutoCloseable {
     }
 
     private static String details(Exception failure) {
-        return String.valueOf((failure instanceof UncheckedIOException io ? io.getCause() : failure).getMessage());
+        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+        return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
     }
 
     /** Updates the state for as long as it is of the same kind. */

@@ -68,7 +68,8 @@ final class UniqueNames implements AutoCloseable {
             end--;
         }
         // Some file systems ignore case.
-        String stem = format == FileFormat.FOLDER ? name.substring(0, end).toLowerCase(Locale.ROOT) : name.substring(0, end);
+        String stem =
+                format == FileFormat.FOLDER ? name.substring(0, end).toLowerCase(Locale.ROOT) : name.substring(0, end);
         claims.add(Bytes.of(stem), rank, new FileEntry(Bytes.of(name.substring(end)), mark));
     }
 
@@ -93,7 +94,9 @@ final class UniqueNames implements AutoCloseable {
                 taken.set(free);
                 long position = claim.rank() % FIRST_TURN;
                 suffixes.add(
-                        Bytes.EMPTY, (position << Integer.SIZE) + free - wanted, new FileEntry(Bytes.EMPTY, Bytes.EMPTY));
+                        Bytes.EMPTY,
+                        (position << Integer.SIZE) + free - wanted,
+                        new FileEntry(Bytes.EMPTY, Bytes.EMPTY));
             }
         }
         resolved = suffixes.iterator();

@@ -44,9 +44,10 @@ final class DeletedDialog extends PastDialog<Result<Deletions>> {
     private final PastRevisions revisions;
     private final Consumer<List<KeyNode>> restore;
     private final TextField filter = new TextField();
-    private final ListView<Deletion> deletions = list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
-    private final ListView<DeletedKey> keys =
-            list("deleted-keys", "deleted.keys.accessible", deleted -> deleted.key().toString(), _ -> Icon.KEY);
+    private final ListView<Deletion> deletions =
+            list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
+    private final ListView<DeletedKey> keys = list(
+            "deleted-keys", "deleted.keys.accessible", deleted -> deleted.key().toString(), _ -> Icon.KEY);
     private final PastValueView preview;
     private final Button browse = Nodes.button(Icon.HISTORY, text("deleted.browse"), this::browse, Styles.SMALL);
     private final Button restoreAll = Nodes.button(Icon.REVERT, "", () -> restore(keys.getItems()), Styles.SMALL);
@@ -235,8 +236,10 @@ final class DeletedDialog extends PastDialog<Result<Deletions>> {
         }
         refuse("");
         setBusy(true);
-        IntConsumer progress = count ->
-                page.context().background().mailbox().post(() -> summary.setText(text("deleted.reading", count, wanted.size())));
+        IntConsumer progress = count -> page.context()
+                .background()
+                .mailbox()
+                .post(() -> summary.setText(text("deleted.reading", count, wanted.size())));
         restoring.run(() -> DeletedValues.read(revisions, wanted, progress), this::valuesRead);
     }
 

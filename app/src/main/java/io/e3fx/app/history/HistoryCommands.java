@@ -79,7 +79,8 @@ public final class HistoryCommands {
     }
 
     private void browse() {
-        Key start = cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
+        Key start =
+                cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
         withHistory((_, revisions) -> new RevisionDialog(page.host().window(), page, revisions, start).open(0));
     }
 

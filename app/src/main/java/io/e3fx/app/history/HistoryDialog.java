@@ -69,10 +69,12 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         Button browse = Nodes.button(
                 Icon.HISTORY,
                 text("history.browse"),
-                () -> chosen().ifPresent(change -> browse(revisions, key, change.node().modifiedIndex())),
+                () -> chosen().ifPresent(
+                                change -> browse(revisions, key, change.node().modRevision())),
                 Styles.SMALL);
         browse.setId("history-browse");
-        browse.disableProperty().bind(changes.getSelectionModel().selectedItemProperty().isNull());
+        browse.disableProperty()
+                .bind(changes.getSelectionModel().selectedItemProperty().isNull());
         content().getChildren().addAll(top, browse, comparison, leaseNote);
         changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen());
         read();
@@ -81,7 +83,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private String line(Event change) {
         return text(
                 "history." + (change.action().isRemoval() ? "DELETE" : change.action()),
-                Texts.number(change.node().modifiedIndex()));
+                Texts.number(change.node().modRevision()));
     }
 
     private static Icon icon(Event change) {
@@ -138,7 +140,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
             comparison.show(
                     text(
                             now().action().isRemoval() ? "history.difference.gone" : "history.difference",
-                            Texts.number(now().node().modifiedIndex())),
+                            Texts.number(now().node().modRevision())),
                     shown,
                     now().node().value().map(ByteKind::readable).orElse(""));
         }
@@ -148,7 +150,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     protected void send() {
         Bytes old = chosen().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
         long lease = chosenLease();
-        long newest = now().node().modifiedIndex();
+        long newest = now().node().modRevision();
         boolean isGone = now().action().isRemoval();
         refuse("");
         action().setDisable(true);

@@ -57,15 +57,15 @@ final class PastValueView extends StackPane implements AutoCloseable {
         switch (state) {
             case PastValue.None _ -> message.say(Icon.KEY, page.text("past.value.none"), "");
             case PastValue.Loading _ -> message.say(Icon.STARTING, page.text("tree.loading"), "");
-            case PastValue.Missing(var key) ->
-                message.say(Icon.INFO, page.text("past.value.missing"), key.toString());
+            case PastValue.Missing(var key) -> message.say(Icon.INFO, page.text("past.value.missing"), key.toString());
             case PastValue.Failed(var problem) ->
+                message.say(Icon.WARNING, page.text("past.value.failed"), sentence(page, problem));
+            case PastValue.Found(KeyNode node)
+            when node.isDirectory() ->
                 message.say(
-                        Icon.WARNING,
-                        page.text("past.value.failed"),
-                        sentence(page, problem));
-            case PastValue.Found(KeyNode node) when node.isDirectory() ->
-                message.say(Icon.DIRECTORY, page.text("details.directory"), node.key().toString());
+                        Icon.DIRECTORY,
+                        page.text("details.directory"),
+                        node.key().toString());
             case PastValue.Found(KeyNode node) -> show(node);
         }
     }
@@ -75,8 +75,8 @@ final class PastValueView extends StackPane implements AutoCloseable {
         name.setText(node.key().toString());
         facts.getChildren()
                 .setAll(
-                        fact("past.value.modified", Texts.number(node.modifiedIndex())),
-                        fact("past.value.created", Texts.number(node.createdIndex())),
+                        fact("past.value.modified", Texts.number(node.modRevision())),
+                        fact("past.value.created", Texts.number(node.createRevision())),
                         fact("past.value.version", Texts.number(node.version())));
         Button copyValue = copy("menu.copyValue", () -> new CopyCommands(page).copyValue(bytes));
         copyValue.setId("past-copy-value");

@@ -47,7 +47,7 @@ final class ChildRow extends ColumnsLine {
         value().setText(entry.glance());
         Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
         ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
-        modified.setText(entry.hasIndexes() ? Texts.number(entry.modifiedIndex()) : "");
+        modified.setText(entry.hasIndexes() ? Texts.number(entry.modRevision()) : "");
         setAccessibleText(texts.get(
                 "directory.row.accessible",
                 texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),

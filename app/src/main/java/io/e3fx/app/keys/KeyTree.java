@@ -50,8 +50,8 @@ public final class KeyTree {
             return entry.key();
         }
 
-        long modifiedIndex() {
-            return entry.modifiedIndex();
+        long modRevision() {
+            return entry.modRevision();
         }
     }
 
@@ -236,7 +236,7 @@ public final class KeyTree {
     /** Whether an event that came after the index has told something else about the key or what is below it. */
     private boolean isOvertaken(Key key, long etcdIndex) {
         return recent.stream()
-                .anyMatch(change -> change.modifiedIndex() > etcdIndex
+                .anyMatch(change -> change.modRevision() > etcdIndex
                         && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
     }
 
@@ -266,14 +266,14 @@ public final class KeyTree {
             Directory directory = directories.get(path);
             Key key = change.key();
             boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
-            if (directory == null || change.modifiedIndex() < directory.etcdIndex() || !isBelow) {
+            if (directory == null || change.modRevision() < directory.etcdIndex() || !isBelow) {
                 return false;
             }
             Key child = key.childOf(path);
             boolean isDeeper = !child.equals(key);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
-            boolean isNewer = present.map(entry -> entry.modifiedIndex() < change.modifiedIndex())
+            boolean isNewer = present.map(entry -> entry.modRevision() < change.modRevision())
                     .orElse(true);
             boolean isThereAlready = isDeeper && present.isPresent();
             boolean isGoneAlready = change.isRemoval() && (isDeeper || present.isEmpty());
@@ -286,9 +286,9 @@ public final class KeyTree {
             } else if (!isDeeper) {
                 next = children.plus(change.entry());
             } else {
-                next = children.plus(TreeEntry.directory(child, change.modifiedIndex()));
+                next = children.plus(TreeEntry.directory(child, change.modRevision()));
             }
-            put(path, new Directory(change.modifiedIndex(), next));
+            put(path, new Directory(change.modRevision(), next));
             return true;
         }
 
@@ -296,7 +296,7 @@ public final class KeyTree {
         void dropStale(Change change) {
             boolean directoryIsGone = change.isRemoval() || !change.entry().isDirectory();
             Directory loaded = directories.get(change.key());
-            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.modifiedIndex()) {
+            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.modRevision()) {
                 forget(change.key());
             }
         }

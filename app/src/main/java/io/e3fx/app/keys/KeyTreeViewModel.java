@@ -98,7 +98,7 @@ public final class KeyTreeViewModel {
                 background,
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 directory -> reread(
-                        directory.key(), new ReadResult.Found(directory.asDirectory(), directory.modifiedIndex())));
+                        directory.key(), new ReadResult.Found(directory.asDirectory(), directory.modRevision())));
         filtering = new Filtering(background, tree::get, this::filtered);
         contents = new DirectoryContents(top, tree::get, filtering, loads);
         filter.subscribe(filtering::set);
@@ -194,7 +194,9 @@ public final class KeyTreeViewModel {
         List<Key> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))
                 .toList();
-        Stream.concat(above.stream(), Stream.of(key)).filter(tree.get()::isHidden).forEach(rereads::know);
+        Stream.concat(above.stream(), Stream.of(key))
+                .filter(tree.get()::isHidden)
+                .forEach(rereads::know);
         above.forEach(this::open);
         select(Optional.of(key));
     }
@@ -349,9 +351,9 @@ public final class KeyTreeViewModel {
         TreeEntry entry = TreeEntry.of(event.node());
         previews.noteTtl(event.node());
         if (event.action().isRemoval()) {
-            tree.set(tree.get().missing(entry.key(), entry.modifiedIndex()));
+            tree.set(tree.get().missing(entry.key(), entry.modRevision()));
         } else {
-            tree.set(tree.get().reread(entry, entry.modifiedIndex()));
+            tree.set(tree.get().reread(entry, entry.modRevision()));
             if (tree.get().isHidden(entry.key())) {
                 rereads.know(entry.key());
             }
@@ -437,7 +439,8 @@ public final class KeyTreeViewModel {
         if (outdated.isEmpty()) {
             freshness.set(Freshness.CURRENT);
         } else {
-            boolean isLoading = outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
+            boolean isLoading =
+                    outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
             freshness.set(isLoading ? Freshness.RELOADING : Freshness.OUTDATED);
         }
     }

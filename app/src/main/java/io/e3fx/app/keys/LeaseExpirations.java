@@ -56,7 +56,10 @@ public final class LeaseExpirations {
     /** Whether {@link #load} would read this lease, which is 0 for none. */
     boolean isDue(long lease) {
         Known last = known.get(lease);
-        return lease != 0 && tokens > 0 && !inFlight.contains(lease) && (last == null || !now.isBefore(last.nextRead()));
+        return lease != 0
+                && tokens > 0
+                && !inFlight.contains(lease)
+                && (last == null || !now.isBefore(last.nextRead()));
     }
 
     /** Starts to read the first few of these leases that are due. */
@@ -65,7 +68,8 @@ public final class LeaseExpirations {
             if (inFlight.size() < MAX_IN_FLIGHT && isDue(lease)) {
                 tokens--;
                 inFlight.add(lease);
-                var _ = background.runInterruptibly(() -> access.leaseExpiration(lease), result -> loaded(lease, result));
+                var _ = background.runInterruptibly(
+                        () -> access.leaseExpiration(lease), result -> loaded(lease, result));
             }
         }
     }

@@ -46,7 +46,7 @@ final class RowPreviews {
 
     private record Version(Key key, long modRevision) {
         static Version of(TreeEntry entry) {
-            return new Version(entry.key(), entry.modifiedIndex());
+            return new Version(entry.key(), entry.modRevision());
         }
     }
 
@@ -88,7 +88,9 @@ final class RowPreviews {
     /** The entry with what is known of its value and TTL. Schedules loading the rest, if the row is still visible then. */
     TreeEntry complete(TreeEntry entry) {
         Optional<TreeEntry> preview = preview(entry);
-        if (needsValue(entry) || leases.isDue(entry.lease()) || preview.filter(TreeEntry::isDirectory).isPresent()) {
+        if (needsValue(entry)
+                || leases.isDue(entry.lease())
+                || preview.filter(TreeEntry::isDirectory).isPresent()) {
             schedule();
         }
         return entry.with(
@@ -195,7 +197,7 @@ final class RowPreviews {
             previews.putLast(
                     version,
                     Optional.ofNullable(batch.entries().get(version.key()))
-                            .filter(entry -> entry.modifiedIndex() == version.modRevision()));
+                            .filter(entry -> entry.modRevision() == version.modRevision()));
         }
         while (previews.size() > MAX_CACHED) {
             previews.pollFirstEntry();

@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param lacksValue whether it is a key that was listed without its value
  * @param expiration when the cluster removes it; in the tree absent for a lease, see {@link LeaseExpirations}
  * @param lease the ID of its v3 lease; 0: none
- * @param modifiedIndex the index of its last change
- * @param createdIndex the index at which it was made
+ * @param modRevision the index of its last change
+ * @param createRevision the index at which it was made
  */
 public record TreeEntry(
         Key key,
@@ -28,8 +28,8 @@ public record TreeEntry(
         boolean lacksValue,
         Optional<Instant> expiration,
         long lease,
-        long modifiedIndex,
-        long createdIndex) {
+        long modRevision,
+        long createRevision) {
 
     /** More of a value than this is not shown in a line. */
     static final int GLANCE_CHARACTERS = 100;
@@ -43,13 +43,13 @@ public record TreeEntry(
                 !node.isDirectory() && node.value().isEmpty(),
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
-                node.modifiedIndex(),
-                node.createdIndex());
+                node.modRevision(),
+                node.createRevision());
     }
 
     /** A directory of which nothing is known but that it is there. */
-    static TreeEntry directory(Key key, long createdIndex) {
-        return new TreeEntry(key, true, "", false, Optional.empty(), 0, createdIndex, createdIndex);
+    static TreeEntry directory(Key key, long createRevision) {
+        return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
 
     /** Whether it has a lease whose TTL was not read. */
@@ -59,7 +59,7 @@ public record TreeEntry(
 
     /** The same with what was loaded for its row. */
     TreeEntry with(String preview, Optional<Instant> end) {
-        return new TreeEntry(key, isDirectory, preview, lacksValue, end, lease, modifiedIndex, createdIndex);
+        return new TreeEntry(key, isDirectory, preview, lacksValue, end, lease, modRevision, createRevision);
     }
 
     /** A directory as the API tells it; its time to live is that of when it is asked for. */
@@ -68,12 +68,12 @@ public record TreeEntry(
             throw new IllegalStateException(key + " is a key, of which only a part is known");
         }
         return new KeyNode(
-                key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modifiedIndex, createdIndex);
+                key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modRevision, createRevision);
     }
 
     /** Whether they mean anything: a directory of the v3 API is there with its keys, and has no revision of its own. */
     boolean hasIndexes() {
-        return createdIndex > 0;
+        return createRevision > 0;
     }
 
     /** How its row names it. */

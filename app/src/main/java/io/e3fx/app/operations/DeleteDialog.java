@@ -87,7 +87,7 @@ final class DeleteDialog extends RequestDialog {
             count();
         } else if (isOneKey()) {
             sentence.setText(context.texts()
-                    .get("delete.key.sentence", Texts.number(nodes.getFirst().modifiedIndex())));
+                    .get("delete.key.sentence", Texts.number(nodes.getFirst().modRevision())));
         } else {
             sentence.setText(context.texts().get("delete.keys.sentence"));
         }
@@ -102,7 +102,7 @@ final class DeleteDialog extends RequestDialog {
         }
         action().setDisable(true);
         KeyNode key = nodes.getFirst();
-        Write removal = new Write.DeleteIf(key.key(), Condition.prevIndex(key.modifiedIndex()));
+        Write removal = new Write.DeleteIf(key.key(), Condition.prevIndex(key.modRevision()));
         context.background().run(() -> access.write(removal), this::answered);
     }
 
@@ -168,7 +168,7 @@ final class DeleteDialog extends RequestDialog {
             switch (reader.read(node.key(), isClosed::get, _ -> {})) {
                 case SubtreeReader.Result.Read(Subtree subtree) -> {
                     keys += (int) subtree.nodes().stream()
-                            .filter(key -> !key.isDirectory() && key.modifiedIndex() <= maxRevision)
+                            .filter(key -> !key.isDirectory() && key.modRevision() <= maxRevision)
                             .count();
                     directories += subtree.directoryCount() - 1;
                     isUndoable &=

@@ -58,7 +58,7 @@ public final class DeletionRun implements Job {
                 .map(node -> Group.of(
                         node.isDirectory()
                                 ? new Write.DeleteTree(node.key(), revision)
-                                : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modifiedIndex()))))
+                                : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modRevision()))))
                 .toList();
         task.apply(groups, failed -> {
             KeyNode node = deleted.get(failed.groupIndex());
@@ -76,10 +76,11 @@ public final class DeletionRun implements Job {
         Key path = directory.key();
         List<KeyNode> unchanged = new ArrayList<>();
         switch (new SubtreeReader(keys, limits.planned()).read(path, task::isOver, _ -> {})) {
-            case SubtreeReader.Result.Read(Subtree now) when now.keyCount() > 0 -> {
+            case SubtreeReader.Result.Read(Subtree now)
+            when now.keyCount() > 0 -> {
                 task.drop();
                 now.nodes().stream().filter(node -> !node.isDirectory()).forEach(key -> {
-                    if (key.modifiedIndex() <= revision.orElseThrow()) {
+                    if (key.modRevision() <= revision.orElseThrow()) {
                         unchanged.add(key);
                     } else {
                         task.skip(changed(key));

@@ -72,19 +72,21 @@ public final class TransferRun implements Job {
         }
         // A target that is itself moved away is written after that, and only if it is free by then.
         Set<Bytes> vacated = isMove && task.hasTransactions() ? sourceKeys() : Set.of();
-        items.sort(Comparator.<Item>comparingInt(item -> vacated.contains(item.target().bytes())
-                        ? item.target().bytes().size()
-                        : 0)
+        items.sort(Comparator.<Item>comparingInt(
+                        item -> vacated.contains(item.target().bytes())
+                                ? item.target().bytes().size()
+                                : 0)
                 // A TTL is sent as it is now, so the shortest goes first.
-                .thenComparing(item -> item.source().lease() == 0
-                        ? item.source().expiration().orElse(Instant.MAX)
-                        : Instant.MAX));
+                .thenComparing(item ->
+                        item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         List<Item> sent = new ArrayList<>();
         List<Group> groups = new ArrayList<>();
         for (Item item : items) {
             List<Write> writes = new ArrayList<>();
             put(item, vacated, now).ifPresent(writes::add);
-            if (isMove && !(item.source().isDirectory() && keptDirectories.contains(item.source().key()))) {
+            if (isMove
+                    && !(item.source().isDirectory()
+                            && keptDirectories.contains(item.source().key()))) {
                 writes.add(delete(item.source()));
             }
             if (!writes.isEmpty()) {
@@ -149,7 +151,7 @@ public final class TransferRun implements Job {
     }
 
     private static Condition same(KeyNode node) {
-        return Condition.prevIndex(node.modifiedIndex());
+        return Condition.prevIndex(node.modRevision());
     }
 
     /** The lease or TTL of a copy; absent if the TTL is unknown or has expired since it was read. */

@@ -90,7 +90,7 @@ final class WriteDialog extends RequestDialog {
         ttl.setPromptText(text("ttl.prompt"));
         shown.filter(node -> !node.isDirectory()).ifPresent(node -> {
             node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
-            prevIndex.setText(Long.toString(node.modifiedIndex()));
+            prevIndex.setText(Long.toString(node.modRevision()));
         });
         line.setWrapText(true);
         line.setId("write-line");
@@ -212,7 +212,9 @@ final class WriteDialog extends RequestDialog {
                 switch (form().read()) {
                     case WriteForm.Reading.Wrong(var fault) -> text("write.fault." + fault);
                     case WriteForm.Reading.Ready(Write write) ->
-                        page.cluster().apiRequests().of(write)
+                        page.cluster()
+                                .apiRequests()
+                                .of(write)
                                 .map(page.cluster().requestText()::curl)
                                 .map(WriteDialog::shortened)
                                 .orElseGet(() -> text("copied.line.noRequest"));
@@ -239,7 +241,7 @@ final class WriteDialog extends RequestDialog {
             prevIndex.setText(
                     prevIndex.getText().isBlank()
                             ? ""
-                            : Long.toString(event.node().modifiedIndex()));
+                            : Long.toString(event.node().modRevision()));
         }
         return page.context()
                 .texts()
@@ -247,9 +249,9 @@ final class WriteDialog extends RequestDialog {
                         "write.done",
                         event.action().wireName(),
                         event.node().key(),
-                        Texts.number(event.node().modifiedIndex()),
+                        Texts.number(event.node().modRevision()),
                         event.prevNode()
-                                .map(before -> Texts.number(before.modifiedIndex()))
+                                .map(before -> Texts.number(before.modRevision()))
                                 .orElse("\u2013"));
     }
 

@@ -76,7 +76,7 @@ public record ConnectionStatus(
                 new ConnectionStatus(
                         State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());
             case WatchUpdate.Changed changed ->
-                new ConnectionStatus(state, endpoint, changed.event().node().modifiedIndex(), since, problem);
+                new ConnectionStatus(state, endpoint, changed.event().node().modRevision(), since, problem);
             case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, problem);
             case WatchUpdate.Stale stale ->
                 new ConnectionStatus(

@@ -54,13 +54,16 @@ public record CopyCommands(Page page) {
                 .selectedProperty()
                 .get()
                 .ifPresent(path -> copyAs(
-                        cluster.isDirectory(path) ? requests().readBelow(path) : requests().read(path),
+                        cluster.isDirectory(path)
+                                ? requests().readBelow(path)
+                                : requests().read(path),
                         program));
     }
 
     /** Puts the request for a change on the clipboard, as a line for this program. */
     public void copyAs(Write write, Program program) {
-        requests().of(write)
+        requests()
+                .of(write)
                 .ifPresentOrElse(
                         request -> copyAs(request, program),
                         () -> page.host().warn(page.text("copied.line.noRequest")));

@@ -35,7 +35,7 @@ public interface ShownCluster {
     void onFeeds(Consumer<? super List<WatchUpdate>> listener);
 
     /** Whether this change of a key was made through this page. */
-    boolean isOwn(Key key, long modifiedIndex);
+    boolean isOwn(Key key, long modRevision);
 
     /** The member that the page reads from, or read from last; before that the first given endpoint. */
     default Endpoint endpoint() {

@@ -57,10 +57,12 @@ public final class WritePermissions {
     /** Reads the roles again. */
     public void refresh() {
         wasRead = true;
-        cluster.session().accounts().ifPresent(accounts -> reads.run(accounts::writableKeys, found -> {
-            writable = found;
-            update();
-        }));
+        cluster.session()
+                .accounts()
+                .ifPresent(accounts -> reads.run(accounts::writableKeys, found -> {
+                    writable = found;
+                    update();
+                }));
     }
 
     private void update() {

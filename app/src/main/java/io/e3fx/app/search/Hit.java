@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param lease the ID of its v3 lease; 0: none
  */
 public record Hit(
-        Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modifiedIndex) {
+        Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
     /** The same with its new time; absent when it has none any more. */
     Optional<Hit> after(Event change) {
@@ -25,12 +25,12 @@ public record Hit(
     Optional<Hit> after(KeyNode now) {
         Optional<Instant> end = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
         return now.expires()
-                ? Optional.of(new Hit(key, isDirectory, excerpt, end, now.lease(), now.modifiedIndex()))
+                ? Optional.of(new Hit(key, isDirectory, excerpt, end, now.lease(), now.modRevision()))
                 : Optional.empty();
     }
 
     Hit expiring(Optional<Instant> end) {
-        return new Hit(key, isDirectory, excerpt, end, lease, modifiedIndex);
+        return new Hit(key, isDirectory, excerpt, end, lease, modRevision);
     }
 
     /** Whether it has a lease whose TTL was not read. */
@@ -39,6 +39,6 @@ public record Hit(
     }
 
     static Hit of(KeyNode node, String excerpt) {
-        return new Hit(node.key(), node.isDirectory(), excerpt, node.expiration(), node.lease(), node.modifiedIndex());
+        return new Hit(node.key(), node.isDirectory(), excerpt, node.expiration(), node.lease(), node.modRevision());
     }
 }

@@ -85,7 +85,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
 
     /** The same, however long the key has left. */
     Optional<Hit> hitAtAnyTime(KeyNode node) {
-        if (node.modifiedIndex() <= filter.changedAfter() && filter.changedAfter() > 0) {
+        if (node.modRevision() <= filter.changedAfter() && filter.changedAfter() > 0) {
             return Optional.empty();
         }
         boolean isLarge = filter.leastBytes() == 0

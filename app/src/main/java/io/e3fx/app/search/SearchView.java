@@ -191,8 +191,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
                 .add(column(
                         "index",
                         LEAST_WIDTH,
-                        hit -> hit.modifiedIndex() == 0 ? "" : Texts.number(hit.modifiedIndex()),
-                        Comparator.comparingLong(Hit::modifiedIndex)));
+                        hit -> hit.modRevision() == 0 ? "" : Texts.number(hit.modRevision()),
+                        Comparator.comparingLong(Hit::modRevision)));
         table.getColumns().add(column("value", 420, Hit::excerpt, Comparator.comparing(Hit::excerpt)));
         timeLeft.setVisible(false);
         SortedList<Hit> sorted = new SortedList<>(model.hits());

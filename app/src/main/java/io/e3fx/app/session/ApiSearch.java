@@ -4,6 +4,7 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import java.util.Optional;
 
@@ -45,7 +46,11 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RefusedException refused) {
             if (refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
-                return Use.EMPTY;
+                // A mistyped v2 directory is reported if v2 is in use, instead of opening an empty v3 prefix.
+                boolean isInUse = access.api() == ApiVersion.V2
+                        && !access.start().isRoot()
+                        && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
+                return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
             return refused.error().is(ErrorCode.UNAUTHORIZED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException _) {

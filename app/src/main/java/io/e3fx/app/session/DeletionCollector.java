@@ -40,7 +40,7 @@ final class DeletionCollector {
         if (earlier != null) {
             remove(earlier);
         }
-        long revision = event.node().modifiedIndex();
+        long revision = event.node().modRevision();
         if (event.action().isRemoval() && revision >= cutRevision) {
             event.prevNode().ifPresent(before -> add(before, revision));
         }

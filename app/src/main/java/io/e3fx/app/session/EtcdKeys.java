@@ -118,7 +118,8 @@ final class EtcdKeys implements KeyAccess {
         } catch (InterruptedException _) {
             WriteResult unknown = interrupted();
             sink.accept(IntStream.range(0, mutation.groups().size())
-                    .filter(index -> !reported.get(index) && !mutation.groups().get(index).isImpliedByKeys())
+                    .filter(index -> !reported.get(index)
+                            && !mutation.groups().get(index).isImpliedByKeys())
                     .mapToObj(index -> new GroupWrite(
                             index, mutation.groups().get(index).writes().getFirst(), unknown))
                     .toList());
@@ -134,7 +135,10 @@ final class EtcdKeys implements KeyAccess {
             // A key with lost bytes in its name exists, but nobody can ask for it.
             return problem instanceof Problem.Refused(var error)
                             && error.is(ErrorCode.KEY_NOT_FOUND)
-                            && !error.cause().map(Bytes::of).map(LostBytes::areIn).orElse(false)
+                            && !error.cause()
+                                    .map(Bytes::of)
+                                    .map(LostBytes::areIn)
+                                    .orElse(false)
                     ? new ReadResult.Missing(error.etcdIndex().orElse(0))
                     : new ReadResult.Failed(problem);
         } catch (InterruptedException _) {

@@ -87,12 +87,12 @@ public interface KeyAccess {
     }
 
     /**
-     * Replaces the value if the key still has this modifiedIndex.
+     * Replaces the value if the key still has this mod revision.
      *
      * @param ttl how long it shall live from now; a compare-and-swap without one makes the key permanent
      */
-    default WriteResult save(Key key, Bytes value, Ttl ttl, long prevModifiedIndex) {
-        return write(new Write.Swap(key, value, ttl, Condition.prevIndex(prevModifiedIndex)));
+    default WriteResult save(Key key, Bytes value, Ttl ttl, long prevModRevision) {
+        return write(new Write.Swap(key, value, ttl, Condition.prevIndex(prevModRevision)));
     }
 
     /** Makes a key that must not exist yet. */

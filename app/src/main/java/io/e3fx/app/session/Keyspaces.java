@@ -188,7 +188,7 @@ public final class Keyspaces implements AutoCloseable {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> {
                     if (event.action().isRemoval() || event.prevNode().isEmpty()) {
-                        changedIndex.accumulateAndGet(event.node().modifiedIndex(), Math::max);
+                        changedIndex.accumulateAndGet(event.node().modRevision(), Math::max);
                     }
                 }
                 case WatchUpdate.Reload reload -> changedIndex.set(reload.etcdIndex());

@@ -83,7 +83,7 @@ public final class PastKeys {
                 // The key has not changed in the searched revisions.
                 switch (keys.read(key)) {
                     case ReadResult.Found(KeyNode now, long _)
-                    when !now.isDirectory() -> newest.add(now.modifiedIndex(), version(now));
+                    when !now.isDirectory() -> newest.add(now.modRevision(), version(now));
                     case ReadResult.Failed(Problem problem) -> {
                         return new Changes.Failed(problem);
                     }
@@ -120,12 +120,12 @@ public final class PastKeys {
     }
 
     private static Event version(KeyNode node) {
-        boolean isNew = node.createdIndex() == node.modifiedIndex();
+        boolean isNew = node.createRevision() == node.modRevision();
         return new Event(isNew ? Action.CREATE : Action.SET, node, Optional.empty());
     }
 
     private static long index(Event event) {
-        return event.node().modifiedIndex();
+        return event.node().modRevision();
     }
 
     /** The newest changes, within bounds. Confined to one thread. */

@@ -39,7 +39,13 @@ public final class Revisions {
     /** The keys that a request of the JSON gateway changed at this revision. */
     public Changes changedBy(RawRequest request, long revision, SubtreeReader.Bounds bounds) {
         try {
-            return transactions.changedBy(request, revision, bounds.maxNodes(), bounds.maxValueBytes(), retries);
+            return transactions.changedBy(
+                    request.path(),
+                    request.bodyText().orElse("{}"),
+                    revision,
+                    bounds.maxNodes(),
+                    bounds.maxValueBytes(),
+                    retries);
         } catch (InterruptedException _) {
             return interrupted(Key.ROOT);
         }

@@ -78,7 +78,8 @@ public final class SelectionReader {
                 case ReadResult.Failed(Problem problem) -> {
                     return Optional.of(problem);
                 }
-                case ReadResult.Missing _ when next.equals(top) -> {
+                case ReadResult.Missing _
+                when next.equals(top) -> {
                     return Optional.of(notFound(top));
                 }
                 // Deleted since its parent was listed.

@@ -77,8 +77,9 @@ public final class Session implements KeyspaceSession, RawRequests {
         ClientOptions options = access.options(cluster).withWriting(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
         this.client = Clients.open(access, options.withListener(actions));
-        this.pollClient =
-                Clients.open(access, options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+        this.pollClient = Clients.open(
+                access,
+                options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same

@@ -67,7 +67,8 @@ public final class SingleWrites {
                 phase.add(new Step(index, write));
             }
         }
-        Comparator<Step> parentsFirst = Comparator.comparing(step -> step.write().key());
+        Comparator<Step> parentsFirst =
+                Comparator.comparing(step -> step.write().key());
         created.sort(parentsFirst);
         removed.sort(parentsFirst.reversed());
         InFlight.each(created, 1, isStopped, this::send);

@@ -98,6 +98,6 @@ public final class TtlRequests {
     }
 
     private static Condition same(KeyNode node) {
-        return Condition.prevIndex(node.modifiedIndex());
+        return Condition.prevIndex(node.modRevision());
     }
 }

@@ -198,7 +198,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     private void tell(Event event) {
-        nextIndex = event.node().modifiedIndex() + 1;
+        nextIndex = event.node().modRevision() + 1;
         sink.accept(new WatchUpdate.Changed(event));
     }
 

@@ -73,7 +73,9 @@ final class ClusterTabs implements AutoCloseable {
         for (Tab tab : pane.getTabs()) {
             if (page(tab, cluster).isPresent()) {
                 boolean hasBoth = pages(tab).orElseThrow().hasOther();
-                return hasBoth ? tab.getText() + " " + cluster.session().access().api() : tab.getText();
+                return hasBoth
+                        ? tab.getText() + " " + cluster.session().access().api()
+                        : tab.getText();
             }
         }
         return "";
@@ -202,7 +204,8 @@ final class ClusterTabs implements AutoCloseable {
 
     private static Optional<Connection> connection(Tab tab) {
         return tab.getUserData() instanceof Place place
-                ? place.connection().map(from -> from.with(pages(tab).orElseThrow().access()))
+                ? place.connection()
+                        .map(from -> from.with(pages(tab).orElseThrow().access()))
                 : Optional.empty();
     }
 

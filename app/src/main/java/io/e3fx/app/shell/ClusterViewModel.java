@@ -173,8 +173,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
-    public boolean isOwn(Key key, long modifiedIndex) {
-        return changes.ownActivity(key, modifiedIndex).isPresent();
+    public boolean isOwn(Key key, long modRevision) {
+        return changes.ownActivity(key, modRevision).isPresent();
     }
 
     /** Takes up the connection and shows the directory to start at. */

@@ -201,7 +201,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private static Optional<ClusterAccess> search(Connection connection) throws InterruptedException {
         Optional<ClusterAccess> access = access(connection);
         return access.isPresent()
-                ? ApiSearch.of(access.get()).map(api -> access.get().with(connection.api().orElse(api)))
+                ? ApiSearch.of(access.get())
+                        .map(api -> access.get().with(connection.api().orElse(api)))
                 : Optional.empty();
     }
 

@@ -97,7 +97,13 @@ public record KnownClusters(
         next.remove(address);
         next.addFirst(address);
         return new KnownClusters(
-                connections, open, next.subList(0, Math.min(next.size(), MOST_RECENT)), tabs, production, marks, leftOnV2);
+                connections,
+                open,
+                next.subList(0, Math.min(next.size(), MOST_RECENT)),
+                tabs,
+                production,
+                marks,
+                leftOnV2);
     }
 
     /** With what is open in this cluster, which was used last now. */

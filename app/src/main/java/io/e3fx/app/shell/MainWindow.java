@@ -106,8 +106,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(memory.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
         subscriptions.add(shown.subscribe(_ -> showStatus()));
-        subscriptions.add(shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty()).orElse(null))
-                .subscribe((_, _) -> showStatus()));
+        subscriptions.add(
+                shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty())
+                                .orElse(null))
+                        .subscribe((_, _) -> showStatus()));
         subscriptions.add(theme.appearanceProperty().subscribe(memory::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(

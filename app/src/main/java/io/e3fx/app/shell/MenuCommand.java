@@ -30,7 +30,9 @@ record MenuCommand(String menu, String title, String keys, MenuItem item) {
             String name = MNEMONIC.matcher(menu.getText()).replaceAll("");
             for (MenuItem item : menu.getItems()) {
                 String title = item.getText();
-                if (title != null && item.isVisible() && commands.stream().noneMatch(c -> c.title().equals(title))) {
+                if (title != null
+                        && item.isVisible()
+                        && commands.stream().noneMatch(c -> c.title().equals(title))) {
                     commands.add(new MenuCommand(name, title, keys(item), item));
                 }
             }

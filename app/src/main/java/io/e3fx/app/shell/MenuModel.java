@@ -99,7 +99,8 @@ final class MenuModel {
         pageCommands.subscribe(offered -> items.forEach((command, item) -> {
             boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
             item.setDisable(command.needsCluster() && offered.isEmpty());
-            item.setVisible(!isOfPage || offered.map(all -> all.contains(command)).orElse(true));
+            item.setVisible(
+                    !isOfPage || offered.map(all -> all.contains(command)).orElse(true));
         }));
     }
 

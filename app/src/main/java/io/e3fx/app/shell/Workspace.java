@@ -83,8 +83,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host);
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        KeyCommands keyCommands =
-                new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
+        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
         stale = new StaleBanner(
                 cluster.memberActions(),
                 cluster.session()::reconnect,

@@ -53,7 +53,7 @@ public record ApiRequests(ApiVersion api) {
                         node.key(),
                         value,
                         new Ttl.Unchanged(Optional.empty()),
-                        Condition.prevIndex(node.modifiedIndex())));
+                        Condition.prevIndex(node.modRevision())));
         };
     }
 

@@ -44,7 +44,7 @@ public final class KeyRequests {
      */
     public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();
-        return of(new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modifiedIndex())));
+        return of(new Write.Swap(node.key(), value, ttl, Condition.prevIndex(node.modRevision())));
     }
 
     /** Changes a key. */

@@ -43,7 +43,7 @@ class JournaledKeysTest {
 
     @Test
     void aSaveIsTakenBackAndDoneAgainByComparing() {
-        long read = cluster.put("/k", "1").node().modifiedIndex();
+        long read = cluster.put("/k", "1").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.value("/k")).contains("1");
@@ -61,7 +61,7 @@ class JournaledKeysTest {
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"2\",\"modifiedIndex\":%d,\"createdIndex\":%d},"
                         + "\"prevNode\":{\"key\":\"/k\",\"value\":\"1\",\"modifiedIndex\":1,\"createdIndex\":1}}";
         keys.run(put, _ -> {
-            long index = cluster.put("/k", "2").node().modifiedIndex();
+            long index = cluster.put("/k", "2").node().modRevision();
             return answered(200, answer.formatted(index, index));
         });
         assertThat(undo().isAllDone()).isTrue();
@@ -110,7 +110,7 @@ class JournaledKeysTest {
         assertThat(own.activity(Key.of("/d/k"), saved)).contains(TaskLabel.Activity.WRITE);
         assertThat(own.activity(Key.of("/d/k"), index("/d/k"))).contains(TaskLabel.Activity.UNDO);
         assertThat(own.activity(Key.of("/other"), saved)).as("another key").isEmpty();
-        long theirs = cluster.put("/d/k", "3").node().modifiedIndex();
+        long theirs = cluster.put("/d/k", "3").node().modRevision();
         assertThat(own.activity(Key.of("/d/k"), theirs)).as("someone else's").isEmpty();
     }
 
@@ -171,7 +171,7 @@ class JournaledKeysTest {
 
     @Test
     void whatSomeoneElseHasChangedSinceIsNotOverwrittenAndBothAreShown() {
-        long read = cluster.put("/k", "1").node().modifiedIndex();
+        long read = cluster.put("/k", "1").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         cluster.put("/k", "theirs");
         TaskReport report = undo();
@@ -188,7 +188,7 @@ class JournaledKeysTest {
 
     @Test
     void aKeyThatSomeoneMadeAgainIsNotReplacedByUndoingItsRemoval() {
-        long read = cluster.put("/k", "1").node().modifiedIndex();
+        long read = cluster.put("/k", "1").node().modRevision();
         keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(read)));
         cluster.put("/k", "theirs");
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
@@ -342,7 +342,7 @@ class JournaledKeysTest {
 
     @Test
     void valuesWithLostBytesAreNamedBeforeTheyAreWrittenBack() {
-        long read = cluster.put("/k", "a\uFFFDb").node().modifiedIndex();
+        long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = keeper.journal().entries().getFirst();
         assertThat(UndoRun.damaged(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
@@ -394,7 +394,7 @@ class JournaledKeysTest {
     }
 
     private long index(String key) {
-        return cluster.node(key).orElseThrow().modifiedIndex();
+        return cluster.node(key).orElseThrow().modRevision();
     }
 
     private TaskReport undo() {

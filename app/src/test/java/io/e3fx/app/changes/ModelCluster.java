@@ -65,7 +65,8 @@ final class ModelCluster implements AutoCloseable {
     /** Returns the new revision. */
     long put(String key, String value, long lease) {
         return revision(call(
-                "kv/put", "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}".formatted(encode(key), encode(value), lease)));
+                "kv/put",
+                "{\"key\":\"%s\",\"value\":\"%s\",\"lease\":\"%d\"}".formatted(encode(key), encode(value), lease)));
     }
 
     /** Returns the new revision, or 0 if the key did not exist. */
@@ -117,7 +118,10 @@ final class ModelCluster implements AutoCloseable {
     }
 
     private static String decode(JsonObject object, String name) {
-        return new String(Base64.getDecoder().decode(object.fields().getOrDefault(name, "").toString()), UTF_8);
+        return new String(
+                Base64.getDecoder()
+                        .decode(object.fields().getOrDefault(name, "").toString()),
+                UTF_8);
     }
 
     private static String encode(String text) {

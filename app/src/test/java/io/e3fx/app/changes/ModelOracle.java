@@ -49,7 +49,8 @@ final class ModelOracle {
      * @param left the others
      * @param disturbed the keys that the other client wrote
      */
-    record Verdict(List<List<Edit>> applied, List<List<Edit>> preempted, List<List<Edit>> left, Set<String> disturbed) {}
+    record Verdict(
+            List<List<Edit>> applied, List<List<Edit>> preempted, List<List<Edit>> left, Set<String> disturbed) {}
 
     private final ModelCluster cluster;
     private final String directory;
@@ -75,18 +76,20 @@ final class ModelOracle {
                 continue;
             }
             for (List<Edit> group : List.copyOf(left)) {
-                if (group.stream().allMatch(edit -> edits.containsKey(edit.key()) && edit.allows(edits.get(edit.key())))) {
+                if (group.stream()
+                        .allMatch(edit -> edits.containsKey(edit.key()) && edit.allows(edits.get(edit.key())))) {
                     left.remove(group);
                     applied.add(
                             group.stream().map(edit -> edits.remove(edit.key())).toList());
                 }
             }
             assertThat(edits.values())
-                    .as("a value lost, a lease changed or a write overwritten at revision %d; asked: %s", revision, asked)
+                    .as(
+                            "a value lost, a lease changed or a write overwritten at revision %d; asked: %s",
+                            revision, asked)
                     .isEmpty();
         }
-        List<List<Edit>> preempted =
-                left.stream().filter(foreign::containsAll).toList();
+        List<List<Edit>> preempted = left.stream().filter(foreign::containsAll).toList();
         left.removeAll(preempted);
         return new Verdict(
                 applied, preempted, left, foreign.stream().map(Edit::key).collect(Collectors.toSet()));

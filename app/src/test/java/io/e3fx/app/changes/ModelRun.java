@@ -166,12 +166,11 @@ final class ModelRun {
 
     /** Runs an operation beside a fault and the other client, and compares its report with the cluster. */
     private Verdict execute(Operation operation, KeyAccess access, long previewRevision) {
-        List<String> involved = operation.asked().stream()
-                .flatMap(List::stream)
-                .map(Edit::key)
-                .toList();
+        List<String> involved =
+                operation.asked().stream().flatMap(List::stream).map(Edit::key).toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
-        // etcd cannot guard a create against a key that came and went, so a delayed one would be applied after a delete.
+        // etcd cannot guard a create against a key that came and went, so a delayed one would be applied after a
+        // delete.
         boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
         if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
             foreignWrite(involved, true).run();
@@ -209,9 +208,8 @@ final class ModelRun {
                 .as("steps reported as done")
                 .isBetween(isOneStep ? Math.min(1, applied) : applied, possible);
         assertThat(report.failures().isEmpty()).isEqualTo(report.doneCount() == report.totalCount());
-        Set<String> failed = report.failures().stream()
-                .map(failure -> failure.key().text())
-                .collect(Collectors.toSet());
+        Set<String> failed =
+                report.failures().stream().map(failure -> failure.key().text()).collect(Collectors.toSet());
         assertThat(verdict.applied().stream().flatMap(List::stream).map(Edit::key))
                 .as("keys reported as left")
                 .noneMatch(key -> failed.contains(key) && !verdict.disturbed().contains(key));
@@ -228,7 +226,8 @@ final class ModelRun {
             String moved = target + key.substring(source.length());
             Optional<Entry> entry = Optional.of(shown.get(key));
             Optional<Entry> there = Optional.ofNullable(shown.get(moved));
-            if (there.isPresent() && (onExisting == OnExisting.SKIP || (kind == Transfer.Kind.COPY && there.equals(entry)))) {
+            if (there.isPresent()
+                    && (onExisting == OnExisting.SKIP || (kind == Transfer.Kind.COPY && there.equals(entry)))) {
                 continue;
             }
             Edit put = new Edit(moved, there, entry);
@@ -266,7 +265,7 @@ final class ModelRun {
                         key,
                         Optional.of(shown.get(key)),
                         Optional.of(new Entry(value, shown.get(key).lease())));
-        long modRevision = read(key).modifiedIndex();
+        long modRevision = read(key).modRevision();
         return new Operation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
             WriteResult result = isNew
                     ? access.create(Key.of(free), Bytes.of(value), new Ttl.Seconds(3600))

@@ -45,7 +45,8 @@ abstract class MutationModelIT {
                 try {
                     run.run();
                 } catch (AssertionError | RuntimeException failure) {
-                    throw new AssertionError("-De3fx.model.seed=" + seed + "\n" + String.join("\n", run.log()), failure);
+                    throw new AssertionError(
+                            "-De3fx.model.seed=" + seed + "\n" + String.join("\n", run.log()), failure);
                 }
             }
             System.out.println("injected faults: " + faults.injectedCount());

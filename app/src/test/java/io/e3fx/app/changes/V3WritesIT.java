@@ -126,7 +126,8 @@ abstract class V3WritesIT {
     void aRejectedWriteRevokesTheNewLease() throws Exception {
         curl.put("/a", "v");
         List<Long> before = other.leases().ids();
-        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600))).isInstanceOf(WriteResult.Conflict.class);
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
+                .isInstanceOf(WriteResult.Conflict.class);
         assertThat(other.leases().ids()).isSubsetOf(before);
     }
 
@@ -154,7 +155,7 @@ abstract class V3WritesIT {
     void undoOfAnEditOrOfATtlChangeKeepsTheLease() throws Exception {
         long lease = putLeased("/a");
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
-            keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modifiedIndex());
+            keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
             assertThat(curl.get("/a")).isEqualTo("v");
             assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
@@ -185,7 +186,8 @@ abstract class V3WritesIT {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys()).containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
+        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
+                .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
         assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
         assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain())
                 .as("skips the preview")
@@ -204,7 +206,8 @@ abstract class V3WritesIT {
     void anUnguardedDirectoryDeleteIsNotSentTwice() {
         curl.put("/d/old", "v");
         loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
-        assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d")))).isInstanceOf(WriteResult.Done.class);
+        assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d"))))
+                .isInstanceOf(WriteResult.Done.class);
         assertThat(curl.get("/d/new")).isEqualTo("v");
     }
 
@@ -257,7 +260,8 @@ abstract class V3WritesIT {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
         other.write(new Write.Delete(Key.of("/restored/alive")));
-        var deleted = (Result.Done<PastKeys.Deletions>) session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
+        var deleted =
+                (Result.Done<PastKeys.Deletions>) session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
         List<KeyNode> nodes = new ArrayList<>();
         for (Deletion deletion : deleted.value().deletions()) {
             KeyAccess before = session.pastRevisions().orElseThrow().keysAt(deletion.revision() - 1);
@@ -341,7 +345,7 @@ abstract class V3WritesIT {
     @Test
     void aSaveWithALostResponseIsFoundEvenIfItWasOverwritten() {
         curl.put("/a", "old");
-        long shown = read("/a").modifiedIndex();
+        long shown = read("/a").modRevision();
         loseResponseWhen(() -> curl.get("/a").equals("mine"), () -> curl.put("/a", "theirs"));
 
         assertThat(keys.save(Key.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
@@ -354,8 +358,7 @@ abstract class V3WritesIT {
 
     @Test
     void aCreateWithALostResponseIsNotRepeatedAfterSomeoneDeletedTheKey() {
-        loseResponseWhen(
-                () -> curl.get("/a").equals("v"), () -> curl.ask("kv/deleterange", "{\"key\":\"L2E=\"}"));
+        loseResponseWhen(() -> curl.get("/a").equals("v"), () -> curl.ask("kv/deleterange", "{\"key\":\"L2E=\"}"));
 
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
         assertThat(curl.get("/a")).isEmpty();
@@ -389,9 +392,11 @@ abstract class V3WritesIT {
 
         assertThat(send("put", "{'key':'L2E=','value':'eA=='}")).doesNotContain("prev_kv");
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
-        send("txn", "{'compare':[{'key':'L2E=','target':'VALUE','value':'eA=='}],'success':["
-                + "{'request_put':{'key':'L2I=','value':'eA=='}},{'request_delete_range':{'key':'L2E='}}],"
-                + "'failure':[{'request_put':{'key':'L2M=','value':'eA=='}}]}");
+        send(
+                "txn",
+                "{'compare':[{'key':'L2E=','target':'VALUE','value':'eA=='}],'success':["
+                        + "{'request_put':{'key':'L2I=','value':'eA=='}},{'request_delete_range':{'key':'L2E='}}],"
+                        + "'failure':[{'request_put':{'key':'L2M=','value':'eA=='}}]}");
         send("deleterange", "{'key':'L2M='}");
 
         List<JournalEntry> entries = keys.keeper().journal().entries();
@@ -469,7 +474,7 @@ abstract class V3WritesIT {
 
             run(restore(1000, i -> "/d/" + i, 1, _ -> 0));
 
-            assertThat(read("/d/999").modifiedIndex()).isEqualTo(read("/d/0").modifiedIndex());
+            assertThat(read("/d/999").modRevision()).isEqualTo(read("/d/0").modRevision());
         }
     }
 
@@ -545,7 +550,9 @@ abstract class V3WritesIT {
     }
 
     private List<String> keysOf(long lease) throws Exception {
-        return other.leases().read(lease).orElseThrow().keys().stream().map(Key::toString).toList();
+        return other.leases().read(lease).orElseThrow().keys().stream()
+                .map(Key::toString)
+                .toList();
     }
 
     private KeyNode read(String path) {
@@ -557,8 +564,8 @@ abstract class V3WritesIT {
     }
 
     private TransferPlan plan(Kind kind, String source, String target) {
-        var result =
-                new TransferSurvey(keys, LIMITS, CLOCK).survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
+        var result = new TransferSurvey(keys, LIMITS, CLOCK)
+                .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

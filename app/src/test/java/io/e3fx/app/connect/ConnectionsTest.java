@@ -59,6 +59,8 @@ class ConnectionsTest {
                           {"api":"v2","addresses":"http://a:1","user":"ann"},
                           {"name":"Orders","kind":"production","colour":"red","api":"v3","addresses":"http://a:1","separator":":"},
                           {"api":"v3","addresses":"http://b:1"}]}
-                        """).stream().map(ConnectionsJson::json).toList());
+                        """).stream()
+                        .map(ConnectionsJson::json)
+                        .toList());
     }
 }

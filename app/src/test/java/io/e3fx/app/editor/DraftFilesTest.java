@@ -36,7 +36,7 @@ class DraftFilesTest {
         assertThat(drafts).extracting(Draft::key).containsExactlyInAnyOrderElementsOf(Format1Files.KEYS);
         for (Draft draft : drafts) {
             assertThat(draft.base().value()).contains(Bytes.of("old \u00fc"));
-            assertThat(draft.base().modifiedIndex()).isEqualTo(7);
+            assertThat(draft.base().modRevision()).isEqualTo(7);
             assertThat(draft.text().toArray()).containsExactly('n', 0x80, 0xc3, 0xbc);
             files.save(draft);
         }

@@ -16,13 +16,13 @@ final class FakeOwnChanges implements OwnChanges {
 
     /** The change was made here this way. */
     void note(Event event, String way) {
-        ways.put(event.node().modifiedIndex(), way);
+        ways.put(event.node().modRevision(), way);
         known.set(known.get() + 1);
     }
 
     @Override
-    public Optional<String> way(Key key, long modifiedIndex) {
-        return Optional.ofNullable(ways.get(modifiedIndex));
+    public Optional<String> way(Key key, long modRevision) {
+        return Optional.ofNullable(ways.get(modRevision));
     }
 
     @Override

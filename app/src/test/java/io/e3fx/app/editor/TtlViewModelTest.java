@@ -40,7 +40,7 @@ class TtlViewModelTest {
         model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last())
                 .isEqualTo(new Write.Swap(
-                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Condition.prevIndex(node.modifiedIndex())));
+                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Condition.prevIndex(node.modRevision())));
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Fine());
     }
 
@@ -50,7 +50,7 @@ class TtlViewModelTest {
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
                 .isEqualTo(new Write.Refresh(
-                        Key.of("/k"), new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modifiedIndex()))));
+                        Key.of("/k"), new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modRevision()))));
     }
 
     @Test
@@ -58,8 +58,8 @@ class TtlViewModelTest {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
         assertThat(last())
-                .isEqualTo(new Write.Swap(
-                        Key.of("/k"), Bytes.of("v"), Ttl.NONE, Condition.prevIndex(node.modifiedIndex())));
+                .isEqualTo(
+                        new Write.Swap(Key.of("/k"), Bytes.of("v"), Ttl.NONE, Condition.prevIndex(node.modRevision())));
     }
 
     @Test

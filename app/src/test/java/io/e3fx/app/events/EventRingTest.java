@@ -88,7 +88,7 @@ class EventRingTest {
     private List<String> keys() {
         return ring.newestFirst().stream()
                 .map(seen ->
-                        seen.event().node().key() + " " + seen.event().node().modifiedIndex())
+                        seen.event().node().key() + " " + seen.event().node().modRevision())
                 .toList();
     }
 

@@ -24,7 +24,7 @@ class WatchedKeysViewModelTest {
     private final Set<Long> own = new HashSet<>();
     private final WatchedKeysViewModel model = new WatchedKeysViewModel(
             marked,
-            event -> own.contains(event.node().modifiedIndex()),
+            event -> own.contains(event.node().modRevision()),
             Duration.ZERO,
             new Background(Runnable::run, new FxMailbox(Runnable::run)),
             () -> Instant.EPOCH);
@@ -60,12 +60,12 @@ class WatchedKeysViewModelTest {
     void onesOwnChangesAreNotToldAlsoWhenTheirAnswersComeLate() {
         marked.toggle(Key.of("/key"));
         Event early = keys.put("/key", "1");
-        own.add(early.node().modifiedIndex());
+        own.add(early.node().modRevision());
         accept(early);
         assertThat(told()).isEmpty();
         Event late = keys.put("/key", "2");
         accept(late, keys.put("/key", "theirs"));
-        own.add(late.node().modifiedIndex());
+        own.add(late.node().modRevision());
         model.tell();
         assertThat(told()).containsExactly("CHANGED /key");
     }
@@ -75,7 +75,7 @@ class WatchedKeysViewModelTest {
         Instant[] now = {Instant.EPOCH};
         WatchedKeysViewModel patient = new WatchedKeysViewModel(
                 marked,
-                event -> own.contains(event.node().modifiedIndex()),
+                event -> own.contains(event.node().modRevision()),
                 WatchedKeysViewModel.PAUSE,
                 new Background(_ -> {}, new FxMailbox(Runnable::run)),
                 () -> now[0]);

@@ -40,7 +40,9 @@ class ExportViewModelTest {
 
     private static ExportViewModel model(KeyAccess keys) {
         return new ExportViewModel(
-                new KeyScan(keys, Optional.empty()).selections(), '/', new Background(Runnable::run, new FxMailbox(Runnable::run)));
+                new KeyScan(keys, Optional.empty()).selections(),
+                '/',
+                new Background(Runnable::run, new FxMailbox(Runnable::run)));
     }
 
     private State.Ready ready() {
@@ -120,7 +122,8 @@ class ExportViewModelTest {
         Path place = format == FileFormat.FOLDER ? home.resolve("new") : file;
         try {
             assertThatIOException()
-                    .isThrownBy(() -> export.write(place, _ -> Thread.currentThread().interrupt()));
+                    .isThrownBy(() ->
+                            export.write(place, _ -> Thread.currentThread().interrupt()));
         } finally {
             var _ = Thread.interrupted();
         }
@@ -131,19 +134,18 @@ class ExportViewModelTest {
     @Test
     void keysThatASecondMemberSendsAgainAreWrittenOnce() {
         keys.put("/app/a", "1");
-        ExportViewModel retried = model(
-                new KeyAccess() {
-                    @Override
-                    public ReadResult list(Key directory, Listing listing) {
-                        var _ = keys.list(directory, listing);
-                        return keys.list(directory, listing);
-                    }
+        ExportViewModel retried = model(new KeyAccess() {
+            @Override
+            public ReadResult list(Key directory, Listing listing) {
+                var _ = keys.list(directory, listing);
+                return keys.list(directory, listing);
+            }
 
-                    @Override
-                    public WriteResult write(Write write) {
-                        throw new AssertionError();
-                    }
-                });
+            @Override
+            public WriteResult write(Write write) {
+                throw new AssertionError();
+            }
+        });
         retried.formatProperty().set(FileFormat.ENV);
         retried.read(List.of(Key.of("/app")));
         assertThat(retried.stateProperty().get())
@@ -160,7 +162,16 @@ class ExportViewModelTest {
     void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             source.key(new KeyNode(
-                    Key.of("/a"), Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), List.of(), 1, 1, 7, 1));
+                    Key.of("/a"),
+                    Optional.of(Bytes.of("v")),
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    1,
+                    1,
+                    7,
+                    1));
             assertThat(source.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
         }
     }

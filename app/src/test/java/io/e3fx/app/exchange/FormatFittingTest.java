@@ -67,7 +67,8 @@ class FormatFittingTest {
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");
             assertThat(names(Exports.contents(FormatFitting.fit(source, FileFormat.PROPERTIES, '/'))))
                     .isSorted();
-            assertThat(FormatFitting.fit(source, FileFormat.YAML, '/').preview()).isEqualTo("""
+            assertThat(FormatFitting.fit(source, FileFormat.YAML, '/').preview())
+                    .isEqualTo("""
                     "!a": "v"
                     ? ""
                     : k10: "v"

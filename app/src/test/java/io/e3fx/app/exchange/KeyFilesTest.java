@@ -93,7 +93,8 @@ class KeyFilesTest {
     void whatASpreadsheetWouldCalculateIsWrittenAsText() throws Exception {
         StringWriter table = new StringWriter();
         CsvFile.write(List.of(new FileEntry("=a", "+1"), new FileEntry("b", "'@x"), new FileEntry("c", "'s")), table);
-        assertThat(table.toString().lines().skip(1)).containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
+        assertThat(table.toString().lines().skip(1))
+                .containsExactly("\"'=a\",\"'+1\",,", "\"b\",\"''@x\",,", "\"c\",\"'s\",,");
     }
 
     @Test

@@ -36,7 +36,8 @@ class ChildTableTest {
 
     @Start
     void start(Stage stage) {
-        table = new ChildTable(Texts.load(), InstantSource.fixed(NOW), key -> opened.add(key.toString()), entry -> entry);
+        table = new ChildTable(
+                Texts.load(), InstantSource.fixed(NOW), key -> opened.add(key.toString()), entry -> entry);
         stage.setScene(new Scene(table, 500, 280));
         stage.show();
         table.show(Children.of(Stream.concat(
@@ -85,8 +86,8 @@ class ChildTableTest {
                 .containsOnly("a", "b", "");
     }
 
-    private static TreeEntry v3Directory(String key, long modifiedIndex) {
-        return new TreeEntry(Key.of(key), true, "", false, Optional.empty(), 0, modifiedIndex, 0);
+    private static TreeEntry v3Directory(String key, long modRevision) {
+        return new TreeEntry(Key.of(key), true, "", false, Optional.empty(), 0, modRevision, 0);
     }
 
     @Test

@@ -15,7 +15,7 @@ public final class KeyNodes {
 
     private KeyNodes() {}
 
-    public static KeyNode key(String key, String value, long modifiedIndex) {
+    public static KeyNode key(String key, String value, long modRevision) {
         return new KeyNode(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
@@ -23,11 +23,11 @@ public final class KeyNodes {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                modifiedIndex,
-                modifiedIndex);
+                modRevision,
+                modRevision);
     }
 
-    public static KeyNode expiring(String key, String value, long modifiedIndex, Instant expiration) {
+    public static KeyNode expiring(String key, String value, long modRevision, Instant expiration) {
         return new KeyNode(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
@@ -35,11 +35,11 @@ public final class KeyNodes {
                 Optional.of(expiration),
                 Optional.of(Duration.ofSeconds(1)),
                 List.of(),
-                modifiedIndex,
-                modifiedIndex);
+                modRevision,
+                modRevision);
     }
 
-    public static KeyNode directory(String key, long modifiedIndex, KeyNode... children) {
+    public static KeyNode directory(String key, long modRevision, KeyNode... children) {
         return new KeyNode(
                 Key.of(key),
                 Optional.empty(),
@@ -47,8 +47,8 @@ public final class KeyNodes {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(children),
-                modifiedIndex,
-                modifiedIndex);
+                modRevision,
+                modRevision);
     }
 
     /** The line of a key or directory. */
@@ -65,7 +65,7 @@ public final class KeyNodes {
         return new Event(Action.SET, node, Optional.empty());
     }
 
-    public static Event removal(Action action, String key, boolean isDirectory, long modifiedIndex) {
+    public static Event removal(Action action, String key, boolean isDirectory, long modRevision) {
         KeyNode node = new KeyNode(
                 Key.of(key),
                 Optional.empty(),
@@ -73,7 +73,7 @@ public final class KeyNodes {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                modifiedIndex,
+                modRevision,
                 1);
         return new Event(action, node, Optional.empty());
     }

@@ -216,18 +216,15 @@ class KeyTreeBenchmark {
         int events = (int) (STORM.toSeconds() * EVENTS_PER_SECOND);
         for (int number = 0; number < events; number++) {
             LockSupport.parkNanos(began + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
-            long modifiedIndex = ++lastIndex;
+            long modRevision = ++lastIndex;
             int place = (int) (number * 7919L % count);
             updates.add(new WatchUpdate.Changed(
                     switch (number % 20) {
-                        case 0 -> KeyNodes.set(KeyNodes.key(name(directory, place) + "n", "v", modifiedIndex));
+                        case 0 -> KeyNodes.set(KeyNodes.key(name(directory, place) + "n", "v", modRevision));
                         case 10 ->
                             KeyNodes.removal(
-                                    io.e3fx.launcher.client.Action.DELETE,
-                                    name(directory, place),
-                                    false,
-                                    modifiedIndex);
-                        default -> KeyNodes.set(KeyNodes.key(name(directory, place), "v" + number, modifiedIndex));
+                                    io.e3fx.launcher.client.Action.DELETE, name(directory, place), false, modRevision);
+                        default -> KeyNodes.set(KeyNodes.key(name(directory, place), "v" + number, modRevision));
                     }));
         }
     }
@@ -281,8 +278,8 @@ class KeyTreeBenchmark {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
-                    key.modifiedIndex(),
-                    key.createdIndex());
+                    key.modRevision(),
+                    key.createRevision());
         }
 
         private Stream<KeyNode> children() {

@@ -99,7 +99,10 @@ class RowPreviewsTest {
         assertThat(shown()).extracting(TreeEntry::glance).containsExactly("new");
         show(List.of(TreeEntry.of(node(key, Optional.empty(), LISTED + 1, 0))));
         settle();
-        assertThat(shown()).as("the value of another revision").extracting(TreeEntry::glance).containsExactly("");
+        assertThat(shown())
+                .as("the value of another revision")
+                .extracting(TreeEntry::glance)
+                .containsExactly("");
         assertThat(valueRequests).hasSize(2);
     }
 

@@ -132,7 +132,9 @@ abstract class OperationsIT {
         set("/a/k", "theirs");
         set("/b/l", "newer");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
-        assertThat(report.failures()).extracting(TaskFailure::key).containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
+        assertThat(report.failures())
+                .extracting(TaskFailure::key)
+                .containsExactlyInAnyOrder(Key.of("/a/k"), Key.of("/b/l"));
         assertThat(read("/a/k").value()).contains(Bytes.of("theirs"));
         assertThat(read("/b/l").value()).contains(Bytes.of("newer"));
         assertThat(read("/a/l").value()).contains(Bytes.of("1"));
@@ -155,15 +157,15 @@ abstract class OperationsIT {
         try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
             KeyNode read = other.get("/a/k").value();
             WriteResult refreshed = keys.write(new Write.Refresh(
-                    Key.of("/a/k"), new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modifiedIndex()))));
+                    Key.of("/a/k"), new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modRevision()))));
             assertThat(refreshed).isInstanceOf(WriteResult.Done.class);
             KeyNode after = other.get("/a/k").value();
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.Refresh(
-                            Key.of("/a/k"), new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modifiedIndex())))))
+                            Key.of("/a/k"), new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modRevision())))))
                     .isInstanceOf(WriteResult.Conflict.class);
-            keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modifiedIndex());
+            keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
                     .isEmpty();
@@ -288,7 +290,7 @@ abstract class OperationsIT {
     void aConflictNamesTheKeyAndItsValue(ApiVersion api) {
         use(api);
         set("/a/k", "1");
-        long shown = read("/a/k").modifiedIndex();
+        long shown = read("/a/k").modRevision();
         set("/a/k", "theirs");
 
         assertThat(keys.save(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
@@ -313,7 +315,7 @@ abstract class OperationsIT {
 
             assertThat(cut.keys()
                             .persistent(() -> false)
-                            .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modifiedIndex()))
+                            .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modRevision()))
                     .isInstanceOfSatisfying(
                             WriteResult.Done.class,
                             done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
@@ -387,8 +389,8 @@ abstract class OperationsIT {
     }
 
     private TransferPlan plan(Kind kind) {
-        TransferSurvey.Result result =
-                new TransferSurvey(keys, LIMITS, clock).survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
+        TransferSurvey.Result result = new TransferSurvey(keys, LIMITS, clock)
+                .survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 

@@ -29,7 +29,7 @@ class QueryTest {
         return node(key, Optional.empty(), Optional.empty(), 7);
     }
 
-    private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modifiedIndex) {
+    private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
         return new KeyNode(
                 Key.of(key),
                 value.map(Bytes::of),
@@ -37,7 +37,7 @@ class QueryTest {
                 ttl.map(Instant.EPOCH::plus),
                 ttl,
                 List.of(),
-                modifiedIndex,
+                modRevision,
                 1);
     }
 

@@ -132,7 +132,7 @@ public final class FakeKeys implements KeyAccess {
     public synchronized List<Event> since(Key key, long index) {
         return events.stream()
                 .filter(event -> event.node().key().equals(key))
-                .filter(event -> event.node().modifiedIndex() >= index)
+                .filter(event -> event.node().modRevision() >= index)
                 .toList();
     }
 
@@ -250,7 +250,7 @@ public final class FakeKeys implements KeyAccess {
         }
         boolean holds = condition
                 .map(wanted -> (wanted.prevIndex().isEmpty()
-                                || wanted.prevIndex().getAsLong() == node.modifiedIndex())
+                                || wanted.prevIndex().getAsLong() == node.modRevision())
                         && (wanted.prevValue().isEmpty() || wanted.prevValue().equals(node.value())))
                 .orElse(true);
         return holds ? new WriteResult.Done(write.get()) : new WriteResult.Conflict(node.key(), Optional.of(node));
@@ -266,10 +266,10 @@ public final class FakeKeys implements KeyAccess {
             nodes.putIfAbsent(parent, directory(parent, Optional.empty(), etcdIndex, etcdIndex));
         }
         Optional<KeyNode> before = at(key);
-        long createdIndex = before.map(KeyNode::createdIndex).orElse(etcdIndex);
+        long createRevision = before.map(KeyNode::createRevision).orElse(etcdIndex);
         Optional<Duration> left = ttl.time().map(time -> Duration.ofSeconds(time.seconds()));
         KeyNode node = new KeyNode(
-                key, value, value.isEmpty(), left.map(EPOCH::plus), left, List.of(), etcdIndex, createdIndex);
+                key, value, value.isEmpty(), left.map(EPOCH::plus), left, List.of(), etcdIndex, createRevision);
         nodes.put(key, node);
         return told(new Event(action, node, before));
     }
@@ -284,7 +284,7 @@ public final class FakeKeys implements KeyAccess {
         KeyNode before = nodes.get(update.key());
         Event event = put(Action.UPDATE, update.key(), Optional.empty(), update.ttl());
         KeyNode after = event.node();
-        nodes.put(update.key(), directory(update.key(), after.ttl(), before.modifiedIndex(), before.createdIndex()));
+        nodes.put(update.key(), directory(update.key(), after.ttl(), before.modRevision(), before.createRevision()));
         return event;
     }
 
@@ -304,8 +304,8 @@ public final class FakeKeys implements KeyAccess {
         return told(new Event(action, node, before));
     }
 
-    private static KeyNode directory(Key key, Optional<Duration> ttl, long modifiedIndex, long createdIndex) {
+    private static KeyNode directory(Key key, Optional<Duration> ttl, long modRevision, long createRevision) {
         return new KeyNode(
-                key, Optional.empty(), true, ttl.map(EPOCH::plus), ttl, List.of(), modifiedIndex, createdIndex);
+                key, Optional.empty(), true, ttl.map(EPOCH::plus), ttl, List.of(), modRevision, createRevision);
     }
 }

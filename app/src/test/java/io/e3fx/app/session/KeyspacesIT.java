@@ -173,7 +173,8 @@ class KeyspacesIT {
     }
 
     private ClusterAccess access(OneMember member) throws InterruptedException {
-        return ClusterAccess.of(Endpoint.parseList(closeLater(member).awaitServing().url()))
+        return ClusterAccess.of(
+                        Endpoint.parseList(closeLater(member).awaitServing().url()))
                 .with(ApiVersion.V3);
     }
 

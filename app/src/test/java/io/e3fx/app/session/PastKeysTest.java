@@ -37,7 +37,10 @@ class PastKeysTest {
         assertThat(deletions("/").isCut()).isFalse();
         deleted("/d/last", PastKeys.MAX_DELETED_KEYS + 2);
         PastKeys.Deletions result = deletions("/");
-        assertThat(keys(result)).hasSize(PastKeys.MAX_DELETED_KEYS).startsWith("/d/last").endsWith("/d/1");
+        assertThat(keys(result))
+                .hasSize(PastKeys.MAX_DELETED_KEYS)
+                .startsWith("/d/last")
+                .endsWith("/d/1");
         assertThat(result.isCut()).isTrue();
     }
 

@@ -89,9 +89,9 @@ class SessionIT {
         KeyAccess keys = session.keys();
         assertThat(keys.read(Key.of("/none"))).isInstanceOf(ReadResult.Missing.class);
         WriteResult created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
-        long modifiedIndex = ((WriteResult.Done) created).event().node().modifiedIndex();
+        long modRevision = ((WriteResult.Done) created).event().node().modRevision();
         other.set("/k", "2");
-        assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modifiedIndex))
+        assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
                 .isInstanceOf(WriteResult.Conflict.class);
         assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
@@ -218,7 +218,8 @@ class SessionIT {
             task.run();
         }))) {
             WatchLoop watch = new WatchLoop(other, Key.ROOT, new ClusterIdentity("/"), _ -> {}, InstantSource.system());
-            MemberPoll poll = new MemberPoll(other, access, watch, interrupted, InstantSource.system(), _ -> {}, _ -> {});
+            MemberPoll poll =
+                    new MemberPoll(other, access, watch, interrupted, InstantSource.system(), _ -> {}, _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("told to its thread").isTrue();
         }

@@ -171,9 +171,9 @@ class WatchLoopTest {
         }
     }
 
-    private static String event(long modifiedIndex) {
+    private static String event(long modRevision) {
         return "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v\",\"modifiedIndex\":%d,\"createdIndex\":%d}}%n"
-                .formatted(modifiedIndex, modifiedIndex);
+                .formatted(modRevision, modRevision);
     }
 
     private void awaitLive() throws InterruptedException {
@@ -182,7 +182,7 @@ class WatchLoopTest {
     }
 
     private static long index(WatchUpdate update) {
-        return ((WatchUpdate.Changed) update).event().node().modifiedIndex();
+        return ((WatchUpdate.Changed) update).event().node().modRevision();
     }
 
     private WatchUpdate next() throws InterruptedException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CurlLineTest {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
+
     @Test
     void theLinesOfTheManualAreRead() {
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))

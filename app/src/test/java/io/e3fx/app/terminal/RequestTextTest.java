@@ -183,8 +183,7 @@ class RequestTextTest {
         assertThat(TEXT.etcdctl(v3(new Write.Set(Key.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(V3.of(new Write.CreateDirectory(Key.of("/d"), ten)))
-                .isEmpty();
+        assertThat(V3.of(new Write.CreateDirectory(Key.of("/d"), ten))).isEmpty();
     }
 
     @Test

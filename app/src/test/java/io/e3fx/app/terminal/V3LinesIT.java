@@ -129,14 +129,10 @@ class V3LinesIT {
         client.write(new Write.Set(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
         client.write(new Write.Set(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
         client.write(new Write.Set(Key.of("c"), Bytes.of("three"), Ttl.NONE));
-        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/ab"))))
-                .isEqualTo("/ab\ntwo\n");
-        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.of("/a"))))
-                .isEqualTo("/a/b\none\n");
-        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.ROOT)))
-                .isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
-        assertThat(run(Program.CURL, V3.readBelow(Key.ROOT)))
-                .contains("\"count\":\"3\"");
+        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/ab")))).isEqualTo("/ab\ntwo\n");
+        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.of("/a")))).isEqualTo("/a/b\none\n");
+        assertThat(run(Program.ETCDCTL, V3.readBelow(Key.ROOT))).isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
+        assertThat(run(Program.CURL, V3.readBelow(Key.ROOT))).contains("\"count\":\"3\"");
     }
 
     /** The password comes from standard input, as from a terminal. */
@@ -152,8 +148,7 @@ class V3LinesIT {
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
         run(program, new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
-        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/a"))))
-                .isEmpty();
+        assertThat(run(Program.ETCDCTL, V3.read(Key.of("/a")))).isEmpty();
         client.close();
         client = new V3Client(
                 List.of(text.endpoint()),

@@ -53,7 +53,8 @@ class CtlGrpcIT {
 
     @Test
     void worksOnAGrpcOnlyPort() throws Exception {
-        Process help = new ProcessBuilder("etcd", "--help").redirectErrorStream(true).start();
+        Process help =
+                new ProcessBuilder("etcd", "--help").redirectErrorStream(true).start();
         assumeThat(new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .as("this etcd has no separate port for HTTP")
                 .contains("--listen-client-http-urls");
@@ -94,8 +95,8 @@ class CtlGrpcIT {
         startEtcd("http");
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
         String endpoints = "--endpoints=gone.invalid:" + ports.getFirst() + ",127.0.0.1:" + ports.getFirst();
-        ProcessBuilder builder =
-                CommandProcess.builder(folder, "ctl", endpoints, "put", "a", "b").redirectErrorStream(true);
+        ProcessBuilder builder = CommandProcess.builder(folder, "ctl", endpoints, "put", "a", "b")
+                .redirectErrorStream(true);
         builder.command().add(1, "-Djdk.net.hosts.file=" + hosts);
         builder.environment().putAll(environment);
         builder.environment().remove("JAVA_TOOL_OPTIONS");

@@ -152,14 +152,14 @@ class PatroniIT {
                     .isPresent();
         });
         for (int renewal = 1; renewal <= RENEWALS; renewal++) {
-            long before = lease(scene.client()).modifiedIndex();
+            long before = lease(scene.client()).modRevision();
             took("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
                 write(scene.one());
                 scene.one()
                         .status()
                         .ifPresent(status ->
                                 assertThat(status.isLeader()).as("pg1 leads").isTrue());
-                return lease(scene.client()).modifiedIndex() > before;
+                return lease(scene.client()).modRevision() > before;
             });
         }
         awaitAllRowsOn(scene.two());

@@ -113,7 +113,7 @@ class GrowingClusterIT {
                         client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
                 Map<Long, String> kept = all.nodes().stream()
                         .collect(Collectors.toMap(
-                                KeyNode::modifiedIndex, node -> node.key().toString()));
+                                KeyNode::modRevision, node -> node.key().toString()));
                 assertThat(kept).as(member.name()).containsAllEntriesOf(load.acknowledged);
             }
         }

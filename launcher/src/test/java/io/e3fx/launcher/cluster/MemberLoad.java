@@ -70,7 +70,7 @@ final class MemberLoad implements AutoCloseable {
                 String key = DIRECTORY + "/" + member.name() + "-" + i;
                 try {
                     Event event = client.set(key, key).value();
-                    acknowledged.put(event.node().modifiedIndex(), key);
+                    acknowledged.put(event.node().modRevision(), key);
                 } catch (EtcdException e) {
                     // Not acknowledged: it may be there or not.
                 }
@@ -102,7 +102,7 @@ final class MemberLoad implements AutoCloseable {
                     Watch watch = Watch.subtree(Key.of(DIRECTORY)).from(next);
                     var event = client.poll(watch, Duration.ofSeconds(5)).value();
                     if (event.isPresent()) {
-                        long index = event.get().node().modifiedIndex();
+                        long index = event.get().node().modRevision();
                         watcher.seen.add(index);
                         next = index + 1;
                     }
@@ -138,7 +138,7 @@ final class MemberLoad implements AutoCloseable {
                     failure.compareAndSet("", watcher.name + " has ended");
                     return;
                 }
-                watcher.seen.add(event.get().node().modifiedIndex());
+                watcher.seen.add(event.get().node().modRevision());
             }
         } catch (EtcdException e) {
             failure.compareAndSet("", watcher.name + ": " + e);

@@ -107,7 +107,8 @@ public final class ClusterIdentity {
             vouchedNanos.remove(member);
         }
         if (isRetired || rollbacks.containsKey(member)) {
-            Rollback rollback = rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
+            Rollback rollback =
+                    rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
             throw new OtherClusterException(
                     "the cluster went back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
         }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * The condition on a key for a compare-and-swap or compare-and-delete; with index and value both must hold. Immutable.
  *
- * @param prevIndex the modifiedIndex it must have; never 0, which the API takes for no condition
+ * @param prevIndex the mod revision it must have; never 0, which the API takes for no condition
  * @param prevValue the value it must have; never empty, which the API refuses: compare the index instead
  */
 public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
@@ -23,9 +23,9 @@ public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
         }
     }
 
-    /** The key was not changed since it had this modifiedIndex. */
-    public static Condition prevIndex(long modifiedIndex) {
-        return new Condition(OptionalLong.of(modifiedIndex), Optional.empty());
+    /** The key was not changed since it had this mod revision. */
+    public static Condition prevIndex(long modRevision) {
+        return new Condition(OptionalLong.of(modRevision), Optional.empty());
     }
 
     /** The key has this value. */

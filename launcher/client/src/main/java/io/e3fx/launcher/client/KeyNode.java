@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param ttl what was left of its time when this was answered, whole seconds rounded up; absent when it stays, and
  *     also in the moment between running out and being removed
  * @param nodes the children that were listed; hidden ones (names beginning with {@code _}) never are
- * @param modifiedIndex the index of its last change; 0 for the root
- * @param createdIndex the index at which it was made; 0 for the root
+ * @param modRevision the revision of its last change, which v2 calls modifiedIndex; 0 for the root
+ * @param createRevision the revision that created it, which v2 calls createdIndex; 0 for the root
  * @param lease the ID of its v3 lease; 0: none. A key with a lease expires even if its TTL was not read
  * @param version how often the v3 key was written since it was created; 0: unknown
  */
@@ -27,8 +27,8 @@ public record KeyNode(
         Optional<Instant> expiration,
         Optional<Duration> ttl,
         List<KeyNode> nodes,
-        long modifiedIndex,
-        long createdIndex,
+        long modRevision,
+        long createRevision,
         long lease,
         long version) {
 
@@ -44,9 +44,9 @@ public record KeyNode(
             Optional<Instant> expiration,
             Optional<Duration> ttl,
             List<KeyNode> nodes,
-            long modifiedIndex,
-            long createdIndex) {
-        this(key, value, isDirectory, expiration, ttl, nodes, modifiedIndex, createdIndex, 0, 0);
+            long modRevision,
+            long createRevision) {
+        this(key, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, 0, 0);
     }
 
     /** Whether it has a lease or a TTL. */

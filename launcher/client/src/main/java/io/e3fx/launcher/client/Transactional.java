@@ -1,6 +1,5 @@
 package io.e3fx.launcher.client;
 
-import io.e3fx.launcher.client.http.RawRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -65,6 +64,6 @@ public interface Transactional {
             throws InterruptedException;
 
     /** The keys that a put, deleterange or txn request of the JSON gateway changed at this revision. */
-    Changes changedBy(RawRequest request, long revision, int maxKeys, long maxValueBytes, Retries retries)
+    Changes changedBy(String path, String json, long revision, int maxKeys, long maxValueBytes, Retries retries)
             throws InterruptedException;
 }

@@ -88,7 +88,8 @@ class RetriesTest {
             }
             return (String) result;
         };
-        return retries.write(next, APPLIED::equals, () -> Optional.of(next.call()).filter(FOUND::equals), isGuarded);
+        return retries.write(
+                next, APPLIED::equals, () -> Optional.of(next.call()).filter(FOUND::equals), isGuarded);
     }
 
     private static EtcdError error(String message) {

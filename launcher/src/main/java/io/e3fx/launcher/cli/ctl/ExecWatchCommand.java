@@ -60,7 +60,7 @@ final class ExecWatchCommand implements Callable<Integer> {
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
                 while (true) {
                     Event event = session.client().await(next).value();
-                    next = next.from(event.node().modifiedIndex() + 1);
+                    next = next.from(event.node().modRevision() + 1);
                     if (event.node().isDirectory()) {
                         ctl.console().err().println("Ignored dir " + Output.key(event.node()) + " change");
                     } else {
@@ -81,7 +81,7 @@ final class ExecWatchCommand implements Callable<Integer> {
             builder.environment()
                     .putAll(Map.of(
                             "ETCD_WATCH_ACTION", event.action().wireName(),
-                            "ETCD_WATCH_MODIFIED_INDEX", Long.toString(node.modifiedIndex()),
+                            "ETCD_WATCH_MODIFIED_INDEX", Long.toString(node.modRevision()),
                             "ETCD_WATCH_KEY", Output.key(node),
                             "ETCD_WATCH_VALUE", Output.value(node)));
             Process process = ctl.console().start(builder);

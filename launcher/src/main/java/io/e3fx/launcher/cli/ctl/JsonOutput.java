@@ -47,8 +47,8 @@ final class JsonOutput {
             }
             json.append(']');
         }
-        json.append(",\"createdIndex\":").append(node.createdIndex());
-        json.append(",\"modifiedIndex\":").append(node.modifiedIndex());
+        json.append(",\"createdIndex\":").append(node.createRevision());
+        json.append(",\"modifiedIndex\":").append(node.modRevision());
         node.expiration()
                 .ifPresent(time ->
                         json.append(",\"expiration\":\"").append(time(time)).append('"'));

@@ -114,8 +114,8 @@ record Output(Console console, String format) {
         KeyNode node = event.node();
         StringBuilder text = new StringBuilder();
         text.append("Key: ").append(key(node)).append('\n');
-        text.append("Created-Index: ").append(node.createdIndex()).append('\n');
-        text.append("Modified-Index: ").append(node.modifiedIndex()).append('\n');
+        text.append("Created-Index: ").append(node.createRevision()).append('\n');
+        text.append("Modified-Index: ").append(node.modRevision()).append('\n');
         if (event.prevNode().isPresent()) {
             text.append("PrevNode.Value: ").append(prevValue(event)).append('\n');
         }

@@ -52,7 +52,7 @@ final class WatchCommand implements Callable<Integer> {
                 boolean isOver = false;
                 while (!isOver) {
                     Reply<Event> reply = session.client().await(next);
-                    next = next.from(reply.value().node().modifiedIndex() + 1);
+                    next = next.from(reply.value().node().modRevision() + 1);
                     if (!reply.value().node().isDirectory()) {
                         print(reply);
                         isOver = !forever || ctl.console().isCut();

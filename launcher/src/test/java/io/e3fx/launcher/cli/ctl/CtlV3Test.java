@@ -125,15 +125,8 @@ class CtlV3Test {
     void flagsStandBeforeTheCommandOrBehindIt() {
         CtlRun before =
                 CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
-        CtlRun behind = CtlRun.of(
-                "",
-                Map.of("ETCDCTL_API", "3"),
-                "ctl",
-                "put",
-                "a",
-                "b",
-                "--endpoints",
-                member.endpoint());
+        CtlRun behind =
+                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
 
         assertThat(before).isEqualTo(new CtlRun(0, "OK\n", "")).isEqualTo(behind);
     }

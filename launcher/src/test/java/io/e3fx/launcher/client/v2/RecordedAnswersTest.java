@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.FakeMember;
-import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.JsonObject;
@@ -110,7 +109,9 @@ class RecordedAnswersTest {
     }
 
     private static JsonObject spelled(KeyNode node) {
-        JsonObject all = node.key().isRoot() ? JsonObject.EMPTY : JsonObject.EMPTY.with("key", node.key().bytes().text());
+        JsonObject all = node.key().isRoot()
+                ? JsonObject.EMPTY
+                : JsonObject.EMPTY.with("key", node.key().bytes().text());
         if (node.value().isPresent()) {
             all = all.with("value", node.value().get().text());
         }
@@ -128,8 +129,8 @@ class RecordedAnswersTest {
                     "nodes",
                     node.nodes().stream().map(RecordedAnswersTest::spelled).toList());
         }
-        return node.modifiedIndex() == 0
+        return node.modRevision() == 0
                 ? all
-                : all.with("modifiedIndex", node.modifiedIndex()).with("createdIndex", node.createdIndex());
+                : all.with("modifiedIndex", node.modRevision()).with("createdIndex", node.createRevision());
     }
 }

@@ -109,7 +109,7 @@ class V2ClientTest {
             assertThat(bytes[0]).isEqualTo((first + "," + NODE + rest).length());
             assertThat(reply.value().isDirectory()).isTrue();
             assertThat(reply.value().nodes()).isEmpty();
-            assertThat(reply.value().modifiedIndex()).isEqualTo(9);
+            assertThat(reply.value().modRevision()).isEqualTo(9);
             assertThat(reply.etcdIndex()).hasValue(27);
         }
     }

@@ -41,7 +41,7 @@ class WatchTest {
             Reply<Optional<Event>> reply =
                     client.poll(Watch.subtree(Key.of("/a b")).from(9), LONG);
 
-            assertThat(reply.value()).map(e -> e.node().modifiedIndex()).contains(9L);
+            assertThat(reply.value()).map(e -> e.node().modRevision()).contains(9L);
             assertThat(reply.etcdIndex()).hasValue(27);
             assertThat(member.lines()).containsExactly("GET /v2/keys/a%20b?recursive=true&wait=true&waitIndex=9");
         }
@@ -91,7 +91,7 @@ class WatchTest {
                 V2Client client = client(member)) {
             Reply<Event> reply = client.await(Watch.key(Key.of("/a")));
 
-            assertThat(reply.value().node().modifiedIndex()).isEqualTo(28);
+            assertThat(reply.value().node().modRevision()).isEqualTo(28);
             assertThat(member.lines())
                     .containsExactly("GET /v2/keys/a?wait=true", "GET /v2/keys/a?wait=true&waitIndex=28");
         }
@@ -273,7 +273,7 @@ class WatchTest {
     }
 
     private static long next(WatchStream stream) throws Exception {
-        return stream.next().orElseThrow().node().modifiedIndex();
+        return stream.next().orElseThrow().node().modRevision();
     }
 
     private static String event(long index) {

@@ -92,7 +92,8 @@ class ChangeStreamTest {
 
     @Test
     void eventsThatWereHeldBackWhenTheConnectionBrokeAreDeliveredOnceAfterResuming() throws Exception {
-        Event delete = put("/gone/k", 12).toBuilder().setType(Event.EventType.DELETE).build();
+        Event delete =
+                put("/gone/k", 12).toBuilder().setType(Event.EventType.DELETE).build();
         script = List.of(batch().addEvents(put("/new/k", 10))
                 .addEvents(put("/gone/k", 11))
                 .addEvents(delete)

@@ -98,7 +98,8 @@ class ClusterLoadIT {
             assertThat(children.nodes).filteredOn(KeyNode::isDirectory).hasSize(100);
             assertThat(children.nodes).hasSize(102);
             assertThat(children.values())
-                    .containsExactlyInAnyOrderElementsOf(wantsValues ? List.of("/small/050-key", "/small/key") : List.of());
+                    .containsExactlyInAnyOrderElementsOf(
+                            wantsValues ? List.of("/small/050-key", "/small/key") : List.of());
             assertThat(requests).hasValueLessThanOrEqualTo(6);
         }
     }
@@ -171,7 +172,8 @@ class ClusterLoadIT {
     @EnumSource
     void aListingReadsNoValuesOrTtlsAndABatchOfValuesIsOneRequest(Kind kind) throws Exception {
         connect(kind);
-        List<Key> keys = names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
+        List<Key> keys =
+                names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
         for (Key key : keys) {
             writer.write(new Write.Set(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
         }
@@ -199,7 +201,8 @@ class ClusterLoadIT {
                 change(() -> set("/export/zz"));
             }
         };
-        assertThat(client.listAtOneRevision(List.of(Key.of("/export")), children)).isEqualTo(revision);
+        assertThat(client.listAtOneRevision(List.of(Key.of("/export")), children))
+                .isEqualTo(revision);
         assertThat(children.values().stream().sorted().toList())
                 .isEqualTo(keys.stream().sorted().toList());
         assertThat(children.bytes).isLessThan(1_000_000);
@@ -305,7 +308,7 @@ class ClusterLoadIT {
                     .hasSize(101)
                     .allMatch(event -> event.action() == Action.DELETE);
             assertThat(events)
-                    .extracting(event -> event.node().modifiedIndex())
+                    .extracting(event -> event.node().modRevision())
                     .isSorted()
                     .endsWith(last);
             assertThat(requests).hasValueLessThanOrEqualTo(20);
@@ -370,7 +373,7 @@ class ClusterLoadIT {
         return writer.write(new Write.Set(Key.of(key), Bytes.of("v"), Ttl.NONE))
                 .value()
                 .node()
-                .modifiedIndex();
+                .modRevision();
     }
 
     private Children list(String directory, Children children) throws Exception {

@@ -183,7 +183,7 @@ class KeyHistoryIT {
         KeyNode before = client.write(new Write.Set(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
                 .value()
                 .node();
-        ClusterClient pinned = client.at(before.modifiedIndex());
+        ClusterClient pinned = client.at(before.modRevision());
         client.write(new Write.DeleteTree(Key.of("/then")));
         set("/then/leased", "new");
         long newest = set("/then/later", "new");
@@ -195,7 +195,7 @@ class KeyHistoryIT {
         assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
         assertThat(read.expiration()).isEmpty();
         assertThat(pinned.readAll(List.of(leased, Key.of("/then/later")))).containsExactly(read);
-        assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modifiedIndex()));
+        assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modRevision()));
 
         assertThatThrownBy(() -> pinned.write(new Write.Delete(leased))).hasMessageContaining("read-only");
         assertThat(client.confirm().etcdIndex()).hasValue(newest);
@@ -330,7 +330,7 @@ class KeyHistoryIT {
         return client.write(new Write.Set(Key.of(key), Bytes.of(value), Ttl.NONE))
                 .value()
                 .node()
-                .modifiedIndex();
+                .modRevision();
     }
 
     private static void fill(String key, int revisions, String value) throws Exception {

@@ -147,7 +147,7 @@ class MaintenanceIT {
             newest = client.write(new Write.Set(Key.of("/big"), Bytes.of(value), Ttl.NONE))
                     .value()
                     .node()
-                    .modifiedIndex();
+                    .modRevision();
         }
         return newest;
     }

@@ -138,7 +138,7 @@ class SubtreeListingIT {
         return client.write(new Write.Set(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
                 .value()
                 .node()
-                .modifiedIndex();
+                .modRevision();
     }
 
     private static V3Client client(AutoCloseable own, ClientOptions options) {

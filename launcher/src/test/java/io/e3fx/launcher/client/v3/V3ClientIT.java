@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.launcher.client.AccountAccess;
+import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
@@ -20,6 +22,7 @@ import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.MemberStats;
+import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Transactional;
@@ -27,9 +30,6 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.V3Calls;
-import io.e3fx.launcher.client.v3.V3Client;
-import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -44,7 +44,6 @@ import io.e3fx.messages.AuthUserAddRequest;
 import io.e3fx.messages.AuthUserAddResponse;
 import io.e3fx.messages.AuthUserGrantRoleRequest;
 import io.e3fx.messages.AuthUserGrantRoleResponse;
-import io.e3fx.messages.Permission;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
@@ -135,7 +134,9 @@ class V3ClientIT {
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(KeyNode::isDirectory);
-        assertThat(client.readAll(List.of(Key.of("/e3w/empty")))).singleElement().matches(KeyNode::isDirectory);
+        assertThat(client.readAll(List.of(Key.of("/e3w/empty"))))
+                .singleElement()
+                .matches(KeyNode::isDirectory);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
         client.write(new Write.DeleteDirectory(Key.of("/e3w/empty")));
@@ -214,7 +215,7 @@ class V3ClientIT {
         assertThat(made.action()).isEqualTo(Action.CREATE);
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
         conflicts(client, new Write.Create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
-        long index = made.node().modifiedIndex();
+        long index = made.node().modRevision();
         Event swapped = client.write(new Write.Swap(
                         Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
                 .value();
@@ -229,7 +230,7 @@ class V3ClientIT {
         long before = client.write(new Write.Create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
                 .value()
                 .node()
-                .modifiedIndex();
+                .modRevision();
         client.write(new Write.Delete(Key.of("/w/b")));
         assertThat(client.changes(Key.of("/w/b"), before))
                 .extracting(Event::action)
@@ -237,7 +238,7 @@ class V3ClientIT {
                 .containsExactly(Action.CREATE, Action.DELETE);
         client.write(new Write.DeleteTree(Key.of("/w")));
         conflicts(client, new Write.Delete(Key.of("/w/a")));
-        assertThat(client.changes(Key.of("/w/a"), swapped.node().modifiedIndex() + 1))
+        assertThat(client.changes(Key.of("/w/a"), swapped.node().modRevision() + 1))
                 .extracting(Event::action)
                 .containsExactly(Action.DELETE);
     }
@@ -252,7 +253,7 @@ class V3ClientIT {
                 Key.of("/lease/a"),
                 Bytes.of("2"),
                 new Ttl.Unchanged(Optional.empty()),
-                Condition.prevIndex(made.node().modifiedIndex())));
+                Condition.prevIndex(made.node().modRevision())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
         client.write(new Write.Set(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
@@ -331,6 +332,16 @@ class V3ClientIT {
             conflicts(user, new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision - 1)));
             user.write(new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
+
+            Permission ownKey = new Permission(new Permission.Keys.Key(Bytes.of("/app/mine")), Permission.Access.READ);
+            AccountAccess accounts = connect(
+                            endpoints, ClientOptions.defaults().withCredentials(new Credentials("root", "r")))
+                    .accounts();
+            accounts.apply(new AccountChange.Allow("mine", ownKey));
+            user.write(new Write.Set(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
+            var _ = user.refreshPermissions();
+            user.write(new Write.DeleteTree(Key.of("/app/mine")));
+            assertThat(list(user, "/").names()).isEmpty();
         }
     }
 
@@ -370,8 +381,8 @@ class V3ClientIT {
                 auth("RoleGrantPermission", AuthRoleGrantPermissionResponse.parser()),
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("mine")
-                        .setPerm(Permission.newBuilder()
-                                .setPermType(Permission.Type.READWRITE)
+                        .setPerm(io.e3fx.messages.Permission.newBuilder()
+                                .setPermType(io.e3fx.messages.Permission.Type.READWRITE)
                                 .setKey(ByteString.copyFromUtf8("/app/mine/"))
                                 .setRangeEnd(ByteString.copyFromUtf8("/app/mine0")))
                         .build());

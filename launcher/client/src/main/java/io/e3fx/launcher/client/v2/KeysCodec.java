@@ -86,8 +86,8 @@ public final class KeysCodec {
                 node.expiration(),
                 node.ttl(),
                 children,
-                node.modifiedIndex(),
-                node.createdIndex());
+                node.modRevision(),
+                node.createRevision());
     }
 
     /** A node without its children, which are handed over; a loop, since a tree may be deeper than a stack. */
@@ -137,8 +137,8 @@ public final class KeysCodec {
         private Optional<Instant> expiration = Optional.empty();
         private Optional<Duration> ttl = Optional.empty();
         private final List<KeyNode> nodes = new ArrayList<>();
-        private long modifiedIndex;
-        private long createdIndex;
+        private long modRevision;
+        private long createRevision;
 
         /** Reads one field; of the children only the beginning, they follow as objects. */
         void field(JsonParser parser) throws IOException {
@@ -150,8 +150,8 @@ public final class KeysCodec {
                 case "dir" -> directory = first == JsonToken.VALUE_TRUE;
                 case "expiration" -> expiration = Optional.of(instant(JsonBody.string(parser)));
                 case "ttl" -> ttl = Optional.of(Duration.ofSeconds(JsonBody.number(parser)));
-                case "modifiedIndex" -> modifiedIndex = JsonBody.number(parser);
-                case "createdIndex" -> createdIndex = JsonBody.number(parser);
+                case "modifiedIndex" -> modRevision = JsonBody.number(parser);
+                case "createdIndex" -> createRevision = JsonBody.number(parser);
                 case "nodes" -> {
                     if (first != JsonToken.VALUE_NULL) {
                         JsonBody.expect(parser, JsonToken.START_ARRAY);
@@ -163,7 +163,7 @@ public final class KeysCodec {
 
         KeyNode build() {
             return new KeyNode(
-                    Key.of(key), value.map(Bytes::of), directory, expiration, ttl, nodes, modifiedIndex, createdIndex);
+                    Key.of(key), value.map(Bytes::of), directory, expiration, ttl, nodes, modRevision, createRevision);
         }
     }
 }

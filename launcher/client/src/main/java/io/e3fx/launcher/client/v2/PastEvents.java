@@ -25,11 +25,11 @@ final class PastEvents {
         long next = watch.waitIndex().orElseThrow();
         while (next <= until) {
             Optional<Event> event = member.poll(watch.from(next), WAIT).value();
-            if (event.isEmpty() || event.get().node().modifiedIndex() > until) {
+            if (event.isEmpty() || event.get().node().modRevision() > until) {
                 return;
             }
             sink.accept(event.get());
-            next = event.get().node().modifiedIndex() + 1;
+            next = event.get().node().modRevision() + 1;
         }
     }
 }

@@ -65,7 +65,8 @@ final class DirectoryWrites {
 
     private void unmark(List<Key> directories) throws EtcdException, InterruptedException {
         List<RangeRequest> requests = new ArrayList<>();
-        for (Key directory : directories.stream().sorted(Comparator.reverseOrder()).toList()) {
+        for (Key directory :
+                directories.stream().sorted(Comparator.reverseOrder()).toList()) {
             for (ByteRange own : calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))) {
                 requests.add(RangeRequest.newBuilder().setKey(own.key()).build());
             }

@@ -36,6 +36,7 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http2.client.HTTP2Client;
 import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -164,10 +165,12 @@ final class GrpcTransport implements AutoCloseable {
         OptionalInt status = OptionalInt.empty();
         Optional<String> problem = Optional.of("given up");
         try {
-            AsyncRequestContent content = new AsyncRequestContent(
-                    CONTENT_TYPE, questions.stream().map(GrpcTransport::framed).toArray(ByteBuffer[]::new));
-            if (idleTimeout.isPositive()) {
-                content.close();
+            AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
+            for (int i = 0; i < questions.size(); i++) {
+                // etcd resets a stream that is still open when it has responded, and Jetty then drops the response.
+                // So END_STREAM goes with the last message and not in a frame of its own.
+                boolean isLast = idleTimeout.isPositive() && i == questions.size() - 1;
+                content.write(isLast, framed(questions.get(i)), Callback.NOOP);
             }
             Request request = http.newRequest(URI.create(Transport.reachable(endpoint) + rpc.path()))
                     .method(HttpMethod.POST)

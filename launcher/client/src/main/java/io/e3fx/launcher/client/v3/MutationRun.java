@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Transactional.Outcome;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,7 +65,11 @@ final class MutationRun {
     private boolean isAborted;
 
     MutationRun(
-            V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Consumer<List<Outcome>> sink) {
+            V3Calls calls,
+            Mutation mutation,
+            Retries retries,
+            BooleanSupplier isStopped,
+            Consumer<List<Outcome>> sink) {
         this.calls = calls;
         this.mutation = mutation;
         this.retries = retries;
@@ -82,7 +87,9 @@ final class MutationRun {
     /** Whether a request was rejected for {@code --max-txn-ops} or {@code --max-request-bytes}. */
     static boolean exceedsLimits(RefusedException rejected) {
         String message = rejected.error().message();
-        return hasTooManyOps(rejected) || message.contains("request is too large") || message.contains("larger than max");
+        return hasTooManyOps(rejected)
+                || message.contains("request is too large")
+                || message.contains("larger than max");
     }
 
     void run() throws InterruptedException {
@@ -290,12 +297,16 @@ final class MutationRun {
         return mutation.groups().get(index).writes();
     }
 
-    /** A permission on the prefix "/a/" does not cover the key "/a". */
+    /** A permission on the prefix "/a/" does not cover the key "/a", so that key is named only if it exists. */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
-        return write instanceof Write.DeleteTree
-                && !retries.read(() -> calls.readableOf(
-                                ByteRange.only(Pairs.bytes(write.key().bytes()))))
-                        .isEmpty();
+        if (!(write instanceof Write.DeleteTree) || write.key().isRoot()) {
+            return false;
+        }
+        ByteRange own = ByteRange.only(Pairs.bytes(write.key().bytes()));
+        RangeRequest count =
+                RangeRequest.newBuilder().setKey(own.key()).setCountOnly(true).build();
+        return retries.read(() -> !calls.readableOf(own).isEmpty()
+                && calls.ask(V3Method.RANGE, count).value().getCount() > 0);
     }
 
     private static boolean hasTooManyOps(RefusedException rejected) {
@@ -310,8 +321,8 @@ final class MutationRun {
     /** A key is in a compare, in the write and in the read of the failure branch. */
     private static long bytes(List<Write> writes) {
         return writes.stream()
-                .mapToLong(write ->
-                        3L * write.key().bytes().size() + write.value().size() + OVERHEAD_BYTES)
+                .mapToLong(
+                        write -> 3L * write.key().bytes().size() + write.value().size() + OVERHEAD_BYTES)
                 .sum();
     }
 }

@@ -71,7 +71,8 @@ final class SubtreeRead {
     /** Reads a key, or a directory with its own key and all below it. */
     void readWhole(Key path) throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
-        boolean isReadable = !path.isRoot() && !calls.readableOf(ByteRange.only(key)).isEmpty();
+        boolean isReadable =
+                !path.isRoot() && !calls.readableOf(ByteRange.only(key)).isEmpty();
         List<KeyValue> own =
                 isReadable ? reader.read(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
         boolean isDirectory = !path.isOwn() && readBelow(path);
@@ -79,7 +80,9 @@ final class SubtreeRead {
             tell(isDirectory ? path.own() : path, own.getFirst());
         } else if (!isDirectory && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
-            throw !isReadable && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()
+            throw !isReadable
+                            && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())))
+                                    .isEmpty()
                     ? GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, reader.revision(), endpoint)
                     : GrpcErrors.notFound(path, reader.revision(), endpoint);
         }

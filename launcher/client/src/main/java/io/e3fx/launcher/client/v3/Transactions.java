@@ -74,9 +74,10 @@ final class Transactions implements Transactional {
     }
 
     @Override
-    public Changes changedBy(RawRequest request, long revision, int maxKeys, long maxValueBytes, Retries retries)
+    public Changes changedBy(String path, String json, long revision, int maxKeys, long maxValueBytes, Retries retries)
             throws InterruptedException {
-        return new RevisionReads(calls, revision, maxKeys, maxValueBytes, retries).changedBy(request);
+        return new RevisionReads(calls, revision, maxKeys, maxValueBytes, retries)
+                .changedBy(RawRequest.parse("POST", path, Optional.of(json)));
     }
 
     /** Names the key by the next revision, and tries again when another write has taken that name. */
@@ -124,8 +125,8 @@ final class Transactions implements Transactional {
                 ttl.map(Instant.now()::plus),
                 ttl,
                 node.nodes(),
-                node.modifiedIndex(),
-                node.createdIndex(),
+                node.modRevision(),
+                node.createRevision(),
                 node.lease(),
                 node.version());
     }

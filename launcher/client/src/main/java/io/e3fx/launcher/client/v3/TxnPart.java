@@ -69,7 +69,8 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
             request.addAllCompare(part.compares).addAllSuccess(part.operations);
             if (part.comparesKey()) {
                 request.addFailure(RequestOp.newBuilder()
-                        .setRequestRange(RangeRequest.newBuilder().setKey(part.key()).setKeysOnly(!readsValues)));
+                        .setRequestRange(
+                                RangeRequest.newBuilder().setKey(part.key()).setKeysOnly(!readsValues)));
             }
         }
         return request.build();

@@ -53,7 +53,8 @@ public record V3Method<A extends Message>(
     public static final V3Method<DeleteRangeResponse> DELETE_RANGE =
             write("KV/DeleteRange", "kv/deleterange", DeleteRangeResponse.parser(), DeleteRangeResponse::getHeader);
 
-    public static final V3Method<TxnResponse> TXN = write("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
+    public static final V3Method<TxnResponse> TXN =
+            write("KV/Txn", "kv/txn", TxnResponse.parser(), TxnResponse::getHeader);
 
     /** A transaction that changes nothing. */
     static final V3Method<TxnResponse> READING_TXN = TXN.asRead();
@@ -89,14 +90,23 @@ public record V3Method<A extends Message>(
     public static final V3Method<MemberAddResponse> MEMBER_ADD =
             write("Cluster/MemberAdd", "cluster/member/add", MemberAddResponse.parser(), MemberAddResponse::getHeader);
 
-    public static final V3Method<MemberRemoveResponse> MEMBER_REMOVE =
-            write("Cluster/MemberRemove", "cluster/member/remove", MemberRemoveResponse.parser(), MemberRemoveResponse::getHeader);
+    public static final V3Method<MemberRemoveResponse> MEMBER_REMOVE = write(
+            "Cluster/MemberRemove",
+            "cluster/member/remove",
+            MemberRemoveResponse.parser(),
+            MemberRemoveResponse::getHeader);
 
-    public static final V3Method<MemberUpdateResponse> MEMBER_UPDATE =
-            write("Cluster/MemberUpdate", "cluster/member/update", MemberUpdateResponse.parser(), MemberUpdateResponse::getHeader);
+    public static final V3Method<MemberUpdateResponse> MEMBER_UPDATE = write(
+            "Cluster/MemberUpdate",
+            "cluster/member/update",
+            MemberUpdateResponse.parser(),
+            MemberUpdateResponse::getHeader);
 
-    public static final V3Method<MemberPromoteResponse> MEMBER_PROMOTE =
-            write("Cluster/MemberPromote", "cluster/member/promote", MemberPromoteResponse.parser(), MemberPromoteResponse::getHeader);
+    public static final V3Method<MemberPromoteResponse> MEMBER_PROMOTE = write(
+            "Cluster/MemberPromote",
+            "cluster/member/promote",
+            MemberPromoteResponse.parser(),
+            MemberPromoteResponse::getHeader);
 
     public static final V3Method<StatusResponse> STATUS =
             read("Maintenance/Status", "maintenance/status", StatusResponse.parser(), StatusResponse::getHeader);
@@ -140,14 +150,16 @@ public record V3Method<A extends Message>(
     public static final V3Method<AuthEnableResponse> ENABLE_AUTH = ofAccounts("AuthEnable", "enable");
     public static final V3Method<AuthEnableResponse> DISABLE_AUTH = ofAccounts("AuthDisable", "disable");
     public static final V3Method<AuthEnableResponse> ADD_USER = ofAccounts("UserAdd", "user/add");
-    public static final V3Method<AuthEnableResponse> CHANGE_PASSWORD = ofAccounts("UserChangePassword", "user/changepw");
+    public static final V3Method<AuthEnableResponse> CHANGE_PASSWORD =
+            ofAccounts("UserChangePassword", "user/changepw");
     public static final V3Method<AuthEnableResponse> DELETE_USER = ofAccounts("UserDelete", "user/delete");
     public static final V3Method<AuthEnableResponse> GRANT_ROLE = ofAccounts("UserGrantRole", "user/grant");
     public static final V3Method<AuthEnableResponse> REVOKE_ROLE = ofAccounts("UserRevokeRole", "user/revoke");
     public static final V3Method<AuthEnableResponse> ADD_ROLE = ofAccounts("RoleAdd", "role/add");
     public static final V3Method<AuthEnableResponse> DELETE_ROLE = ofAccounts("RoleDelete", "role/delete");
     public static final V3Method<AuthEnableResponse> GRANT_PERMISSION = ofAccounts("RoleGrantPermission", "role/grant");
-    public static final V3Method<AuthEnableResponse> REVOKE_PERMISSION = ofAccounts("RoleRevokePermission", "role/revoke");
+    public static final V3Method<AuthEnableResponse> REVOKE_PERMISSION =
+            ofAccounts("RoleRevokePermission", "role/revoke");
 
     /** A change of users or roles: all such answers have a header alone. */
     private static V3Method<AuthEnableResponse> ofAccounts(String name, String gateway) {

@@ -154,7 +154,7 @@ class KeysCodecTest {
         return JsonBody.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), ENOUGH, KeysCodec::event);
     }
 
-    private static KeyNode key(String key, String value, long modifiedIndex, long createdIndex) {
+    private static KeyNode key(String key, String value, long modRevision, long createRevision) {
         return new KeyNode(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
@@ -162,8 +162,8 @@ class KeysCodecTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                modifiedIndex,
-                createdIndex);
+                modRevision,
+                createRevision);
     }
 
     private static KeyNode directory(String key, List<KeyNode> nodes, long index) {

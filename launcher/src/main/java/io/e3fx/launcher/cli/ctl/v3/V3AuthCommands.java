@@ -53,7 +53,9 @@ final class V3AuthCommands {
                 throw e;
             }
             session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));
-            session.ask(V3Method.GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
+            session.ask(
+                    V3Method.GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
             session.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         }
         session.output().line("Authentication Enabled");
@@ -82,8 +84,7 @@ final class V3AuthCommands {
             password = colon < 0 ? newPassword(name, session) : name.substring(colon + 1);
             name = colon < 0 ? name : name.substring(0, colon);
         }
-        Message answer =
-                session.ask(V3Method.ADD_USER, request.setName(name).setPassword(password));
+        Message answer = session.ask(V3Method.ADD_USER, request.setName(name).setPassword(password));
         session.output().done(answer, "User " + name + " created");
     }
 
@@ -93,7 +94,8 @@ final class V3AuthCommands {
                 .words(1, "user passwd command requires user name as its argument")
                 .getFirst();
         Message answer = session.ask(
-                V3Method.CHANGE_PASSWORD, AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
+                V3Method.CHANGE_PASSWORD,
+                AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
         session.output().done(answer, "Password updated");
     }
 
@@ -118,13 +120,15 @@ final class V3AuthCommands {
 
     static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user delete command requires user name as its argument");
-        Message answer = session.ask(V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
+        Message answer = session.ask(
+                V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
         session.output().done(answer, "User " + name + " deleted");
     }
 
     static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user get command requires user name as its argument");
-        AuthUserGetResponse answer = session.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
+        AuthUserGetResponse answer =
+                session.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
         List<String> roles = answer.getRolesList();
         V3Output output = session.output();
         if (!session.arguments().is(V3Flag.DETAIL)) {
@@ -153,7 +157,8 @@ final class V3AuthCommands {
         List<String> words =
                 session.arguments().words(2, "user grant command requires user name and role name as its argument");
         Message answer = session.ask(
-                V3Method.GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
+                V3Method.GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
         session.output().done(answer, "Role " + words.get(1) + " is granted to user " + words.get(0));
     }
 
@@ -161,19 +166,22 @@ final class V3AuthCommands {
         List<String> words =
                 session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
         Message answer = session.ask(
-                V3Method.REVOKE_ROLE, AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
+                V3Method.REVOKE_ROLE,
+                AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
         session.output().done(answer, "Role " + words.get(1) + " is revoked from user " + words.get(0));
     }
 
     static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role add command requires role name as its argument");
-        Message answer = session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
+        Message answer =
+                session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
         session.output().done(answer, "Role " + name + " created");
     }
 
     static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role delete command requires role name as its argument");
-        Message answer = session.ask(V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
+        Message answer = session.ask(
+                V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
         session.output().done(answer, "Role " + name + " deleted");
     }
 
@@ -201,7 +209,8 @@ final class V3AuthCommands {
 
     private static void role(String name, V3Session session)
             throws EtcdException, V3CommandException, InterruptedException {
-        AuthRoleGetResponse answer = session.ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
+        AuthRoleGetResponse answer =
+                session.ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
         List<Permission> permissions = answer.getPermList();
         V3Output output = session.output();
         switch (output.format()) {
@@ -264,7 +273,9 @@ final class V3AuthCommands {
                 .setRangeEnd(range.end());
         Message answer = session.ask(
                 V3Method.GRANT_PERMISSION,
-                AuthRoleGrantPermissionRequest.newBuilder().setName(words.getFirst()).setPerm(permission));
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(words.getFirst())
+                        .setPerm(permission));
         session.output().done(answer, "Role " + words.getFirst() + " updated");
     }
 

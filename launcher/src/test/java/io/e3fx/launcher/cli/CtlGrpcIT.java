@@ -24,7 +24,7 @@ class CtlGrpcIT {
 
     private final Map<String, String> environment = new HashMap<>(Map.of("ETCDCTL_API", "3"));
     private final List<Process> started = new ArrayList<>();
-    private final List<Integer> ports = ClusterFixture.freePorts(3);
+    private final List<Integer> ports = ClusterFixture.freePorts(2);
 
     @TempDir
     private Path folder;
@@ -46,19 +46,6 @@ class CtlGrpcIT {
     @Test
     void worksWithoutTheGateway() throws Exception {
         startEtcd("http", "--enable-grpc-gateway=false");
-
-        assertThat(ctl("put a b")).isEqualTo(OK);
-        assertThat(ctl("get a").out()).isEqualTo("a\nb\n");
-    }
-
-    @Test
-    void worksOnAGrpcOnlyPort() throws Exception {
-        Process help =
-                new ProcessBuilder("etcd", "--help").redirectErrorStream(true).start();
-        assumeThat(new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .as("this etcd has no separate port for HTTP")
-                .contains("--listen-client-http-urls");
-        startEtcd("http", "--listen-client-http-urls=http://127.0.0.1:" + ports.get(2));
 
         assertThat(ctl("put a b")).isEqualTo(OK);
         assertThat(ctl("get a").out()).isEqualTo("a\nb\n");

@@ -430,9 +430,11 @@ class V3ClientIT {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
+        // Before etcd 3.5.13, only a changed key count proves that events are due.
+        put(writer, "/large/last", "v");
         List<Event> history = new ArrayList<>();
         client.past(Key.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);
-        assertThat(history).hasSize(2 * count);
+        assertThat(history).hasSize(2 * count + 1);
         assertThat(requests)
                 .filteredOn(body -> body.contains("create_request"))
                 .isNotEmpty()

@@ -62,6 +62,8 @@ class RaftLogTailTest {
             for (int i = 0; i < 10; i++) {
                 cluster.set(id, "/k" + i, "v".repeat(20_000));
             }
+            long term =
+                    cluster.division(id).getRaftLog().getLastEntryTermIndex().getTerm();
             cluster.stop(id);
             Path file = openFile();
             long end = endOf(file);
@@ -71,7 +73,7 @@ class RaftLogTailTest {
             assertThat(RaftLogTail.repair(wal(id))).contains(file + " at byte " + end);
 
             assertThat(RaftLogTail.entries(file).orElseThrow()).isGreaterThan(10);
-            assertThat(RaftLogTail.lastTerm(file)).hasValue(1);
+            assertThat(RaftLogTail.lastTerm(file)).hasValue(term);
         }
     }
 

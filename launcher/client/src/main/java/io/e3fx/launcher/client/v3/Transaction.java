@@ -72,7 +72,7 @@ final class Transaction {
         Reply<RangeResponse> now = calls.ask(V3Method.RANGE, calls.question());
         long newest = now.etcdIndex().orElse(0);
         TxnPart witness = parts.stream()
-                .min(Comparator.comparing(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
+                .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
                 .orElseThrow();
         long revision = nextChange(witness, sinceRevision, newest);
         while (revision <= newest) {

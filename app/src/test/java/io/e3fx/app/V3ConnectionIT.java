@@ -412,6 +412,8 @@ class V3ConnectionIT {
     }
 
     private static List<String> keys(Session session) {
+        // Refresh begins with a listing of the top directory.
+        assertThat(session.keys().read(Key.ROOT)).isInstanceOf(ReadResult.Found.class);
         var read = new SubtreeReader(session.keys(), OperationLimits.defaults().planned())
                 .read(Key.ROOT, () -> false, _ -> {});
         return ((SubtreeReader.Result.Read) read)

@@ -293,6 +293,27 @@ abstract class V3Scenarios extends V3Window {
     }
 
     @Test
+    void aDraftStaysWithItsKeyWhenThatBecomesADirectory() {
+        put("/h", "one");
+        connect();
+        driver.reveal("/h");
+        driver.await("the value", () -> driver.value().equals("one"));
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        put("/h/c", "child");
+        driver.await("the directory", () -> driver.workspace().keys().isDirectory(Key.of("/h")));
+        assertThat(driver.count("#save")).isOne();
+        put("/h", "theirs");
+        driver.await("the banner", () -> driver.showsPartly("Changed by someone else"));
+        driver.robot().clickOn("Keep mine");
+        driver.click("#save");
+        driver.await("the save", () -> get("/h").equals("mine"));
+        driver.await("the table", () -> driver.count("#directory-table") == 1);
+        assertThat(get("/h/c")).isEqualTo("child");
+    }
+
+    @Test
     void aKeyIsMadeWithoutASlashInFront() {
         connect();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));

@@ -120,11 +120,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         table.getColumns().add(action);
         table.getColumns()
                 .add(column("changes.column.key", 260, entry -> entry.label().subject()));
-        table.getColumns()
-                .add(column(
-                        "changes.column.count",
-                        75,
-                        entry -> Texts.number(entry.items().size())));
+        table.getColumns().add(column("changes.column.count", 75, entry -> Texts.number(entry.stepCount())));
         table.getColumns()
                 .add(column(
                         "changes.column.index",

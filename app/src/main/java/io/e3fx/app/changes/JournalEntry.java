@@ -64,6 +64,19 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         return (after == counted ? 1 : 0) - (before == counted ? 1 : 0);
     }
 
+    /** How many keys and directories it is about; a move has two changes for each. */
+    int stepCount() {
+        return label.activity() == TaskLabel.Activity.MOVE
+                ? (int) Math.max(
+                        items.stream()
+                                .filter(item -> item.change().after().isPresent())
+                                .count(),
+                        items.stream()
+                                .filter(item -> item.change().after().isEmpty())
+                                .count())
+                : items.size();
+    }
+
     /** When the last of it was done. */
     public Instant at() {
         return items.getLast().change().at();

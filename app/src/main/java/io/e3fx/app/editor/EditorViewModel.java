@@ -313,37 +313,52 @@ public final class EditorViewModel {
     }
 
     private void accept(Event event) {
-        Key changed = event.node().key();
-        if (!event.action().isRemoval()) {
-            handle(changed, new Input.ServerChanged(event.node()));
-            return;
-        }
+        KeyNode node = event.node();
         Set<Key> watched = new HashSet<>(aside.keySet());
         state.get().path().ifPresent(watched::add);
         for (Key key : watched) {
-            if (event.node().isDirectory() ? key.isAtOrBelow(changed) : key.equals(changed)) {
-                Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
-                handle(key, new Input.ServerRemoved(key, event.node().modRevision(), how));
+            if (!concerns(event, key)) {
+                continue;
             }
+            Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
+            handle(
+                    key,
+                    event.action().isRemoval()
+                            ? new Input.ServerRemoved(key, node.modRevision(), how)
+                            : new Input.ServerChanged(node.at(key)));
         }
+    }
+
+    /** A draft stays with its key while a v3 directory of the same name comes or goes; such an event has no previous node. */
+    private boolean concerns(Event event, Key key) {
+        Key changed = event.node().key();
+        boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
+        if (!event.node().isDirectory()) {
+            return key.equals(changed) || isDraftOfName;
+        }
+        if (isDraftOfName && event.prevNode().isEmpty()) {
+            return false;
+        }
+        return event.action().isRemoval() ? key.isAtOrBelow(changed) : key.equals(changed);
     }
 
     /** Of a directory nothing is shown that the tree does not know: it is not asked for again, with all that is in it. */
     private void read(Key key) {
         Optional<KeyNode> known = knownDirectory.apply(key);
-        if (known.isPresent()) {
+        boolean hasDraft = draftKeys().contains(key);
+        if (known.isPresent() && !hasDraft) {
             handle(key, new Input.Read(known.get()));
             return;
         }
         background.run(
-                () -> access.read(key),
+                () -> access.read(hasDraft ? key.own() : key),
                 result -> handle(
                         key,
                         switch (result) {
                             case ReadResult.Found found ->
                                 restoredKeys.contains(key)
-                                        ? new Input.Reread(found.node())
-                                        : new Input.Read(found.node());
+                                        ? new Input.Reread(found.node().at(key))
+                                        : new Input.Read(found.node().at(key));
                             case ReadResult.Missing _ -> new Input.NotThere(key);
                             case ReadResult.Failed failed -> new Input.NotRead(key, failed.problem());
                         }));
@@ -388,5 +403,9 @@ public final class EditorViewModel {
 
     private void handleShown(Input input) {
         state.set(state.get().next(input));
+        if (state.get() instanceof EditState.Viewing(KeyNode node, var _) && !node.isDirectory()) {
+            // The draft has ended, and its key has become a directory meanwhile.
+            knownDirectory.apply(node.key()).map(EditState.Viewing::new).ifPresent(state::set);
+        }
     }
 }

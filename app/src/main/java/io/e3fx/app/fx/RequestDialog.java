@@ -9,6 +9,7 @@ import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
@@ -52,6 +53,13 @@ public abstract class RequestDialog {
             if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
                 press.consume();
                 send();
+            }
+        });
+        all.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            // A list consumes Escape to cancel an edit, even if it is not editable.
+            if (press.getCode() == KeyCode.ESCAPE && press.getTarget() instanceof ListView) {
+                press.consume();
+                ((Button) dialog.getDialogPane().lookupButton(cancelType)).fire();
             }
         });
         action.addEventFilter(ActionEvent.ACTION, press -> {

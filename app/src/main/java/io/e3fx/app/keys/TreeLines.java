@@ -179,6 +179,7 @@ public final class TreeLines {
 
     private TreeLine line(TreeEntry entry, int depth, boolean isOpen) {
         OptionalInt count = tree.directory(entry.key())
+                .filter(_ -> entry.isDirectory())
                 .map(directory -> OptionalInt.of(directory.children().size()))
                 .orElse(OptionalInt.empty());
         TreeLine.State state = TreeLine.State.LEAF;

@@ -114,6 +114,7 @@ public final class LocalClusters implements AutoCloseable {
                 isLooking = false;
                 if (!found.equals(known.get())) {
                     known.set(found);
+                    usual().lookForAddresses();
                 }
             });
         }

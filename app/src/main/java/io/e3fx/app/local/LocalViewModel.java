@@ -313,7 +313,7 @@ public final class LocalViewModel implements AutoCloseable {
         }
     }
 
-    private void lookForAddresses() {
+    void lookForAddresses() {
         if (!isClosed) {
             background.run(control::addresses, addresses::set);
         }

@@ -101,7 +101,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         Optional<Key> path = state.path();
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
-        if (isDirectory || state.shown().filter(KeyNode::isDirectory).isPresent()) {
+        if (state.typed().isEmpty()
+                && (isDirectory || state.shown().filter(KeyNode::isDirectory).isPresent())) {
             directory.show(path.orElse(Key.ROOT));
             setCenter(directory);
         } else {

@@ -137,7 +137,9 @@ public final class FakeKeys implements KeyAccess {
     }
 
     @Override
-    public synchronized ReadResult list(Key key, Listing listing) {
+    public synchronized ReadResult list(Key asked, Listing listing) {
+        // As in the v2 API, a name is a key or a directory, never both.
+        Key key = Key.of(asked.bytes(), asked.separator());
         if (readFailure.isPresent()) {
             ReadResult failed = new ReadResult.Failed(readFailure.get());
             readFailure = Optional.empty();

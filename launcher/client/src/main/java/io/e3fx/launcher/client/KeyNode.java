@@ -49,6 +49,12 @@ public record KeyNode(
         this(key, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, 0, 0);
     }
 
+    /** The same entry at another place in the tree. */
+    public KeyNode at(Key other) {
+        return new KeyNode(
+                other, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, lease, version);
+    }
+
     /** Whether it has a lease or a TTL. */
     public boolean expires() {
         return lease != 0 || expiration.isPresent();

@@ -225,6 +225,39 @@ class V3ConnectionIT {
         assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(3);
     }
 
+    @Test
+    void theViewIsReloadedAfterAnOutageBecauseTheClusterMayHaveBeenRestored() throws Exception {
+        CuttableProxy proxy = watchThroughProxy();
+        proxy.cut();
+        next(WatchUpdate.Stale.class);
+        WaitForAsyncUtils.waitFor(
+                60,
+                SECONDS,
+                () -> requests.stream()
+                        .anyMatch(sent -> sent.request().isConfirmation()
+                                && sent.problem().isPresent()));
+        proxy.mend();
+
+        assertThat(updates.take()).isInstanceOf(WatchUpdate.Reload.class);
+    }
+
+    @Test
+    void aMissingPasswordStopsTheRequests() throws Exception {
+        start();
+        addUser("u");
+        etcdctl("auth enable");
+        open(access(Optional.empty(), Optional.empty())).start();
+        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        views.clear();
+        views.take();
+        views.take();
+
+        requests.clear();
+        views.take();
+        views.take();
+        assertThat(requests).isEmpty();
+    }
+
     /** Watches {@code /a} from revision 2 on, with no other way to the member. */
     private CuttableProxy watchThroughProxy() throws Exception {
         CuttableProxy proxy = closeLater(new CuttableProxy());

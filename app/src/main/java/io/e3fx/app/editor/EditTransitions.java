@@ -141,6 +141,8 @@ final class EditTransitions {
             case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), SAME, new Note.Conflict());
             case Resolving resolving ->
                 new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
+            case Viewing _
+            when notRead.problem() instanceof Problem.Refused -> new Unreadable(notRead.key(), notRead.problem());
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
     }

@@ -89,6 +89,7 @@ public final class MembersView extends VBox implements AutoCloseable {
         scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
         getChildren().addAll(title, scroll);
         subscriptions.add(model.cardsProperty().subscribe(this::show));
+        subscriptions.add(model.clusterProperty().subscribe(this::showFacts));
         ObservableValue<Boolean> isLow = sceneProperty()
                 .flatMap(Scene::heightProperty)
                 .map(height -> height.doubleValue() < LEAST_HEIGHT_FOR_CARDS)

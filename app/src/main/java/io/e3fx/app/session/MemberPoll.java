@@ -92,14 +92,19 @@ final class MemberPoll implements Runnable {
         try {
             List<?> before = List.of();
             int quietRounds = 0;
+            ClusterView view = ClusterView.NOTHING;
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
                 boolean wasDenied = isDenied;
-                isDenied = false;
-                ClusterView view = ask();
+                // Members that require a login are not asked again until the user reconnects.
+                if (!wasDenied || !known.isEmpty() || !watch.isSuspended()) {
+                    isDenied = false;
+                    view = ask();
+                }
                 if (isDenied && !wasDenied) {
                     watch.closeStream();
                 }
+                watch.polled(view.etcdIndex().orElse(0));
                 sink.accept(view);
                 List<?> now = List.of(view.etcdIndex(), standings(view));
                 quietRounds = now.equals(before) ? quietRounds + 1 : 0;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,15 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private long nextIndex;
     private boolean wasOpen;
 
+    /** Whether no member could be reached since the last watch: the cluster may have been restored meanwhile. */
+    private boolean wasDown;
+
+    /** The stream that has caught up, and whether it has fallen behind again. Guarded by this. */
+    private @Nullable WatchStream caughtUp;
+
+    private boolean isBehind;
+    private long dueRevision;
+
     WatchLoop(
             ClusterClient client,
             Key directory,
@@ -68,6 +78,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
                 if (closed) {
                     return;
                 }
+                wasDown |= !wasOpen && problem instanceof Problem.Unreachable;
                 isSuspended = problem.mayNeedLogin();
                 pause = wasOpen ? FIRST_PAUSE : longer(pause);
                 Optional<Class<?>> kind = Optional.of(problem.getClass());
@@ -130,6 +141,30 @@ final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
+    /**
+     * Takes the newest revision of a round of the member poll, and reports whether the watch has received that of the round
+     * before. It does not reopen a watch that is behind, which would add to the load of a busy cluster.
+     */
+    synchronized void polled(long revision) {
+        WatchStream stream = caughtUp;
+        OptionalLong received = stream == null ? OptionalLong.empty() : stream.receivedRevision();
+        if (stream != null && received.isPresent() && isBehind != (received.getAsLong() < dueRevision)) {
+            isBehind = !isBehind;
+            Endpoint endpoint = stream.start().endpoint();
+            sink.accept(
+                    isBehind
+                            ? new WatchUpdate.CatchingUp(endpoint)
+                            : new WatchUpdate.Live(endpoint, received.getAsLong()));
+        }
+        dueRevision = revision;
+    }
+
+    private synchronized void setCaughtUp(@Nullable WatchStream stream) {
+        caughtUp = stream;
+        isBehind = false;
+        dueRevision = 0;
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -177,15 +212,22 @@ final class WatchLoop implements Runnable, AutoCloseable {
             wasOpen = true;
             Endpoint endpoint = stream.start().endpoint();
             long began = stream.start().etcdIndex().orElse(0);
-            if (nextIndex == 0) {
+            if (nextIndex == 0 || wasDown) {
                 sink.accept(new WatchUpdate.Reload(began));
-            } else if (began < newestIndex) {
+            }
+            wasDown = false;
+            if (nextIndex != 0 && began < newestIndex) {
                 sink.accept(new WatchUpdate.CatchingUp(endpoint));
             }
             if (stream.catchUp(newestIndex, this::tell)) {
                 nextIndex = Math.max(nextIndex, Math.max(began, newestIndex) + 1);
                 sink.accept(new WatchUpdate.Live(endpoint, nextIndex - 1));
-                deliver(stream);
+                setCaughtUp(stream);
+                try {
+                    deliver(stream);
+                } finally {
+                    setCaughtUp(null);
+                }
             }
             return reasonToLeave.orElseGet(() -> new Problem.Unreachable(endpoint + ": the watch was ended"));
         }

@@ -12,8 +12,11 @@ import io.e3fx.app.editor.EditState.Remark;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.formats.ValueWarning;
+import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
@@ -33,6 +36,16 @@ class EditStateTest {
             .next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
     private final EditState saving = typed.next(new Input.Save());
+
+    @Test
+    void aShownValueGoesWhenItsPermissionIsRevokedButNotWhenTheClusterIsUnreachable() {
+        EditState viewing = new EditState.Viewing(BASE);
+        Problem denied = ((WriteResult.NotDone) FakeKeys.refused(ErrorCode.UNAUTHORIZED, BASE.key())).problem();
+        assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
+                .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
+        assertThat(viewing.next(new Input.NotRead(BASE.key(), new Problem.Unreachable(""))))
+                .isEqualTo(viewing);
+    }
 
     @Test
     void aChosenKeyIsReadAndShown() {

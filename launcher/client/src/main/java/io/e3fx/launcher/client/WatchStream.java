@@ -2,6 +2,7 @@ package io.e3fx.launcher.client;
 
 import io.e3fx.launcher.client.v2.V2Client;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,14 @@ public interface WatchStream extends AutoCloseable {
      * @throws InterruptedException when the waiting thread was interrupted; the stream is then closed
      */
     Optional<Event> next() throws EtcdException, InterruptedException;
+
+    /**
+     * The newest revision that was received, if every revision has an event in this watch. A member with a higher revision
+     * then proves that the watch is behind. May be called by any thread.
+     */
+    default OptionalLong receivedRevision() {
+        return OptionalLong.empty();
+    }
 
     /** Ends the watch. */
     @Override

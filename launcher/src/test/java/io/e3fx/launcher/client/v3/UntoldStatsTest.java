@@ -43,6 +43,22 @@ class UntoldStatsTest {
         }
     }
 
+    @Test
+    void aLearnerThatKeepsItsStatusToRootIsUp() throws Exception {
+        ClusterGrpc.ClusterImplBase learner = new ClusterGrpc.ClusterImplBase() {
+            @Override
+            public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> answer) {
+                answer.onError(Status.UNAVAILABLE
+                        .withDescription("etcdserver: rpc not supported for learner")
+                        .asRuntimeException());
+            }
+        };
+        try (FakeEtcd member = new FakeEtcd(new RootsMaintenance(), learner);
+                V3Client client = client(member)) {
+            assertThat(client.stats().value().role()).isEqualTo(MemberStats.Role.UNTOLD);
+        }
+    }
+
     private static V3Client client(FakeEtcd member) {
         return new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
     }

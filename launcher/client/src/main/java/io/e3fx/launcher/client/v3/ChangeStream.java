@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -54,6 +55,7 @@ final class ChangeStream implements WatchStream {
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
     private final V3Calls calls;
+    private final boolean hasAllKeys;
     private final Set<Key> directories;
     private final V3Calls.Opened<WatchResponse> opened;
     private final Reply<Watch> start;
@@ -65,7 +67,7 @@ final class ChangeStream implements WatchStream {
 
     private long nextCheckNanos = System.nanoTime();
     private long heldBytes;
-    private long revision;
+    private volatile long revision;
     private boolean isPart;
 
     /** The number of revisions in the fragments of the current response. */
@@ -79,8 +81,15 @@ final class ChangeStream implements WatchStream {
      *
      * @param calls to the member that is watched
      * @param directories that are shown somewhere; those that come and go are noted
+     * @param hasAllKeys whether it watches the whole keyspace
      */
-    ChangeStream(V3Calls calls, Set<Key> directories, V3Calls.Opened<WatchResponse> opened, Reply<Watch> start) {
+    ChangeStream(
+            V3Calls calls,
+            Set<Key> directories,
+            V3Calls.Opened<WatchResponse> opened,
+            Reply<Watch> start,
+            boolean hasAllKeys) {
+        this.hasAllKeys = hasAllKeys;
         this.calls = calls;
         this.directories = directories;
         this.opened = opened;
@@ -312,6 +321,11 @@ final class ChangeStream implements WatchStream {
             directories.add(directory);
             ready.add(new Event(Action.CREATE, Pairs.directory(directory, createRevision), Optional.empty()));
         }
+    }
+
+    @Override
+    public OptionalLong receivedRevision() {
+        return hasAllKeys ? OptionalLong.of(Math.max(revision, start.etcdIndex().orElse(0))) : OptionalLong.empty();
     }
 
     @Override

@@ -28,6 +28,9 @@ import java.util.OptionalLong;
  */
 public final class V3Calls {
 
+    /** Part of the error with which a learner rejects most requests. */
+    static final String LEARNER = "rpc not supported for learner";
+
     private final GrpcTransport transport;
     private final ClientOptions options;
     private final EndpointRotation rotation;
@@ -187,7 +190,7 @@ public final class V3Calls {
             }
         } catch (GrpcException refusal) {
             // A learner rejects a request before it looks at it: with status 14, since etcd 3.6 with 9.
-            if (refusal.text().contains("rpc not supported for learner")) {
+            if (refusal.text().contains(LEARNER)) {
                 throw new NotSentException(refusal.text(), refusal);
             }
             throw GrpcErrors.of(endpoint, rpc, refusal);

@@ -320,7 +320,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 first.raftTerm(),
                 first.clusterId(),
                 first.endpoint());
-        ChangeStream stream = new ChangeStream(calls, shown, opened, start);
+        ChangeStream stream = new ChangeStream(calls, shown, opened, start, ranges.equals(List.of(ByteRange.ALL)));
         stream.check(first.value());
         return stream;
     }
@@ -356,8 +356,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         Reply<StatusResponse> reply;
         try {
             reply = calls.ask(V3Method.STATUS, StatusRequest.getDefaultInstance());
-        } catch (RefusedException _) {
-            return untoldStats();
+        } catch (RefusedException rejected) {
+            return untoldStats(rejected.endpoint());
         }
         StatusResponse status = reply.value();
         long id = status.getHeader().getMemberId();
@@ -381,10 +381,16 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     /** For a member that has just rejected Status. If it cannot serve a linearizable request, it has no quorum. */
-    private Reply<MemberStats> untoldStats() throws EtcdException, InterruptedException {
+    private Reply<MemberStats> untoldStats(Endpoint member) throws EtcdException, InterruptedException {
         try {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
-        } catch (UnavailableException _) {
+        } catch (UnavailableException failure) {
+            if (failure.attempts().stream()
+                    .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
+                // A learner serves no MemberList, so all that is known is that it responds.
+                OptionalLong none = OptionalLong.empty();
+                return new Reply<>(untold("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
+            }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
         }
     }
@@ -392,13 +398,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     private Reply<MemberStats> stats(MemberListRequest request, MemberStats.Role role)
             throws EtcdException, InterruptedException {
         return calls.ask(V3Method.MEMBERS, request)
-                .map(list -> new MemberStats(
-                        Long.toHexString(list.getHeader().getMemberId()),
-                        "",
-                        role,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
+                .map(list -> untold(Long.toHexString(list.getHeader().getMemberId()), role));
+    }
+
+    private static MemberStats untold(String id, MemberStats.Role role) {
+        return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Override

@@ -7,8 +7,8 @@ import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * The header {@code :authority}, in the place of Jetty's class of this name, which ends the connection when it is no host:
- * etcd's client 3.4 sends the whole URL of an endpoint ({@code etcdctl endpoint status}), that of 3.5.0 a list of them. Jetty
- * has no other way to get between; the class path has this jar first.
+ * etcd's client 3.4 sends the whole URL of an endpoint ({@code etcdctl endpoint status}), that of 3.5.0 a list of them, and
+ * gRPC's C-core all addresses, separated by commas. Jetty has no other way to get between; the class path has this jar first.
  */
 public class AuthorityHttpField extends HostPortHttpField {
 
@@ -22,7 +22,8 @@ public class AuthorityHttpField extends HostPortHttpField {
     }
 
     private static String host(String authority) {
-        Matcher endpoint = ENDPOINT.matcher(authority);
-        return endpoint.matches() ? endpoint.group(1) : authority;
+        String first = authority.split(",", 2)[0];
+        Matcher endpoint = ENDPOINT.matcher(first);
+        return endpoint.matches() ? endpoint.group(1) : first;
     }
 }

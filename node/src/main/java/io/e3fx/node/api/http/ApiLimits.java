@@ -18,7 +18,7 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
             Math.max(32L << 20, Runtime.getRuntime().maxMemory() / 8),
             new Head(4096, 64 << 10),
             Duration.ofMinutes(5),
-            new RpcLimits(2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000));
+            new RpcLimits(2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000, 100_000));
 
     /** The room for the frame of a request, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
@@ -33,7 +33,11 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
         int bytes = requestBytes + ENVELOPE_BYTES;
         RequestBody.Bounds json =
                 new RequestBody.Bounds(bytes / 2 * 3, rpc.json().drainedBytes());
-        return new ApiLimits(bodyBytes, head, idle, new RpcLimits(bytes, json, rpc.streams(), rpc.framesPerSecond()));
+        return new ApiLimits(
+                bodyBytes,
+                head,
+                idle,
+                new RpcLimits(bytes, json, rpc.streams(), rpc.framesPerSecond(), rpc.resetsPerSecond()));
     }
 
     /**

@@ -59,7 +59,7 @@ final class GrpcFrames {
             while (head.hasRemaining() && current.hasRemaining()) {
                 head.put(current.getByteBuffer().get());
             }
-            if (bytesToCome() > limit) {
+            if (isOversized()) {
                 return new CallWire.Heard.Refused<>(RpcLimits.tooLong(bytesToCome(), limit));
             }
             if (!makeRoom(current.remaining())) {
@@ -151,6 +151,11 @@ final class GrpcFrames {
         if (current != null) {
             current.release();
         }
+    }
+
+    /** Whether the message that is being read was rejected for its length. */
+    boolean isOversized() {
+        return bytesToCome() > limit;
     }
 
     /** Gives back what was read and not used. */

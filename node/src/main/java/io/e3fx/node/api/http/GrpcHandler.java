@@ -92,6 +92,20 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
         }
         GrpcFrames frames = new GrpcFrames(request, compression, limits.requestBytes(), resources.bodies());
         var wire = new GrpcWire<Q, R>(request, response, frames, method.emptyRequest());
-        new ServerCall<>(request, callback, wire, method.opener(), resources).start(timeout);
+        Callback whenOver =
+                Callback.from(callback.getInvocationType(), () -> finish(request, frames, callback), callback::failed);
+        new ServerCall<>(request, whenOver, wire, method.opener(), resources).start(timeout);
+    }
+
+    /**
+     * Discards the rest of an oversized request. Jetty would reset the stream with CANCEL, which a client that is still sending
+     * may report instead of the status.
+     */
+    private static void finish(Request request, GrpcFrames frames, Callback callback) {
+        if (frames.isOversized()) {
+            UnreadBody.await(request, callback::succeeded, callback::failed);
+        } else {
+            callback.succeeded();
+        }
     }
 }

@@ -8,6 +8,7 @@ import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.frames.PingFrame;
+import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.http2.server.AbstractHTTP2ServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
@@ -63,16 +64,18 @@ final class Http2 {
     private static ConnectionFactory configured(AbstractHTTP2ServerConnectionFactory factory, RpcLimits limits) {
         factory.setStreamIdleTimeout(NEVER);
         factory.setMaxConcurrentStreams(limits.streams());
-        factory.setRateControlFactory(new Rates(limits.framesPerSecond()));
+        factory.setRateControlFactory(new Rates(limits));
         return factory;
     }
 
     /** Go's clients send a ping for each burst of data, to measure the line: those do not count. */
-    private record Rates(int framesPerSecond) implements RateControl.Factory {
+    private record Rates(RpcLimits limits) implements RateControl.Factory {
         @Override
         public RateControl newRateControl(EndPoint endPoint) {
-            RateControl others = new WindowRateControl(framesPerSecond, Duration.ofSeconds(1));
-            return frame -> frame instanceof PingFrame || others.onEvent(frame);
+            RateControl resets = new WindowRateControl(limits.resetsPerSecond(), Duration.ofSeconds(1));
+            RateControl others = new WindowRateControl(limits.framesPerSecond(), Duration.ofSeconds(1));
+            return frame ->
+                    frame instanceof PingFrame || (frame instanceof ResetFrame ? resets : others).onEvent(frame);
         }
     }
 }

@@ -6,10 +6,12 @@ package io.e3fx.node.api.http;
  * @param requestBytes the longest request: 1.5 MiB and 512 KiB for its frame, as etcd's; a longer one is status 8
  * @param json the longest text through the gateway, where base64 makes bytes longer by a third
  * @param streams how many calls a connection may have open: etcd has no bound, and some clients open one for each watch
- * @param framesPerSecond how many frames that carry no data a connection may send, pings aside; one that sends more is
- *     closed. Ending a call early takes one, and clients do so with hundreds at a time when they stop
+ * @param framesPerSecond how many frames that carry no data a connection may send, pings and resets aside; one that sends
+ *     more is closed
+ * @param resetsPerSecond the same for the frames that cancel a call; a client may cancel all of its calls at once
  */
-public record RpcLimits(int requestBytes, RequestBody.Bounds json, int streams, int framesPerSecond) {
+public record RpcLimits(
+        int requestBytes, RequestBody.Bounds json, int streams, int framesPerSecond, int resetsPerSecond) {
     /** The answer to a request for which others leave no room. */
     static final CallStatus NO_ROOM = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 

@@ -20,16 +20,17 @@ final class EchoServer implements AutoCloseable {
     private final ApiServer server;
 
     EchoServer() throws IOException {
-        this(1_000, ApiLimits.DEFAULT.idle());
+        this(ApiLimits.DEFAULT.rpc().resetsPerSecond(), ApiLimits.DEFAULT.idle());
     }
 
-    EchoServer(int framesPerSecond, Duration idle) throws IOException {
-        this(framesPerSecond, idle, Optional.empty());
+    EchoServer(int resetsPerSecond, Duration idle) throws IOException {
+        this(resetsPerSecond, idle, Optional.empty());
     }
 
-    EchoServer(int framesPerSecond, Duration idle, Optional<ServerTls> tls) throws IOException {
+    EchoServer(int resetsPerSecond, Duration idle, Optional<ServerTls> tls) throws IOException {
         RequestBody.Bounds json = new RequestBody.Bounds(REQUEST_BYTES, 10 * REQUEST_BYTES);
-        RpcLimits rpc = new RpcLimits(REQUEST_BYTES, json, 1_000, framesPerSecond);
+        RpcLimits rpc = new RpcLimits(
+                REQUEST_BYTES, json, 10_000, ApiLimits.DEFAULT.rpc().framesPerSecond(), resetsPerSecond);
         var listener = new ApiSettings.Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls);
         server = new ApiServer(
                 new ApiSettings(List.of(listener), List.of(), ApiSettings.Access.DEFAULT),

@@ -13,10 +13,13 @@ import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,8 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status.Code;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.eclipse.jetty.http2.Flags;
+import org.eclipse.jetty.http2.frames.FrameType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +130,67 @@ class GrpcWireTest {
         assertRefused(tooLong, Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (100001 vs. 100000)");
     }
 
+    /** The client is still sending when the server rejects the request. */
+    @Test
+    void aRequestFarAboveTheLimitGetsItsStatus() {
+        RangeRequest huge = RangeRequest.newBuilder().setKey(bytes(20_000_000)).build();
+        String text = "grpc: received message larger than max (%d vs. 100000)".formatted(huge.getSerializedSize());
+        for (int i = 0; i < 10; i++) {
+            assertRefused(huge, Code.RESOURCE_EXHAUSTED, text);
+        }
+    }
+
+    /** A client that is reset while it sends reports a cancellation instead of the status. */
+    @Test
+    void streamOfAnOversizedRequestIsNotReset() throws Exception {
+        var headers = new ByteArrayOutputStream();
+        for (String field : List.of(
+                ":method=POST",
+                ":scheme=http",
+                ":path=/" + GrpcClient.ONCE.getFullMethodName(),
+                ":authority=localhost",
+                "content-type=application/grpc")) {
+            headers.write(0);
+            for (String text : field.split("=", 2)) {
+                headers.write(text.length());
+                headers.writeBytes(text.getBytes(UTF_8));
+            }
+        }
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            var in = new DataInputStream(socket.getInputStream());
+            OutputStream out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+            out.write(frame(FrameType.SETTINGS, 0, 0, new byte[0]));
+            out.write(frame(FrameType.HEADERS, Flags.END_HEADERS, 1, headers.toByteArray()));
+            out.write(frame(FrameType.DATA, 0, 1, new byte[] {0, 1, 0, 0, 0}));
+            framesUntil(in, FrameType.HEADERS);
+
+            out.write(frame(FrameType.DATA, 0, 1, new byte[16_000]));
+            out.write(frame(FrameType.PING, 0, 0, new byte[8]));
+
+            assertThat(framesUntil(in, FrameType.PING)).doesNotContain(FrameType.RST_STREAM);
+        }
+    }
+
+    private static byte[] frame(FrameType type, int flags, int stream, byte[] payload) {
+        return ByteBuffer.allocate(9 + payload.length)
+                .putInt((payload.length << 8) | type.getType())
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload)
+                .array();
+    }
+
+    private static List<FrameType> framesUntil(DataInputStream in, FrameType last) throws IOException {
+        List<FrameType> types = new ArrayList<>();
+        while (!types.contains(last)) {
+            int lengthAndType = in.readInt();
+            types.add(FrameType.from(lengthAndType & 0xff));
+            in.skipNBytes(5L + (lengthAndType >>> 8));
+        }
+        return types;
+    }
+
     @Test
     void requestsMayBePacked() {
         CallOptions packed = CallOptions.DEFAULT.withCompression("gzip");
@@ -213,6 +279,19 @@ class GrpcWireTest {
         assertThat(client.once(request("a", 1)).getCount()).isEqualTo(1);
         client.close();
         awaitClosed(server, 300);
+    }
+
+    @Test
+    void cancellingThousandsOfStreamsKeepsTheConnection() throws Exception {
+        var kept = new ListeningClient<>(client, GrpcClient.TALK);
+        kept.send(create(1));
+        kept.next();
+
+        talk(client, 3_000).forEach(ListeningClient::cancel);
+        awaitClosed(server, 3_000);
+
+        kept.send(create(2));
+        assertThat(kept.next().getWatchId()).isEqualTo(2);
     }
 
     @Test

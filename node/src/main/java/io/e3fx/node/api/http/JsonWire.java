@@ -36,10 +36,11 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
 
     @Override
     public Optional<String> metadata(String name) {
-        return name.equals("token")
+        Optional<String> value = exchange.header("Grpc-Metadata-" + name);
+        return value.isEmpty() && name.equals("token")
                 ? exchange.header("Authorization")
                         .map(token -> token.startsWith(BEARER) ? token.substring(BEARER.length()) : token)
-                : exchange.header("Grpc-Metadata-" + name);
+                : value;
     }
 
     /**

@@ -59,8 +59,17 @@ public record Rpc<Q extends Message, R extends Message>(
     /** The same method, whose calls are counted. */
     Rpc<Q, R> counted(CallMetrics metrics) {
         CallMetrics.Method calls = metrics.of(kind.inMetrics, path);
-        return new Rpc<>(
-                path, gatewayPaths, emptyRequest, kind, call -> new CountedBidiStream<>(opener.open(call), calls));
+        return openedBy(call -> new CountedBidiStream<>(opener.open(call), calls));
+    }
+
+    /** Whether each side sends one message. */
+    public boolean isUnary() {
+        return kind == Kind.UNARY;
+    }
+
+    /** The same method, whose calls {@code other} opens. */
+    public Rpc<Q, R> openedBy(Opener<Q, R> other) {
+        return new Rpc<>(path, gatewayPaths, emptyRequest, kind, other);
     }
 
     /** One request, one answer. */

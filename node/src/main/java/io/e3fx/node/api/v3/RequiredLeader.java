@@ -1,5 +1,6 @@
 package io.e3fx.node.api.v3;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.BidiStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
@@ -15,8 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the streams of clients that require a leader, by the metadata {@code hasleader}, when this member knows none: it may never hear
- * of changes then. Thread-safe.
+ * Rejects the calls and ends the streams of clients that require a leader, by the metadata {@code hasleader}, when this member
+ * knows none, so that they can try another member. Thread-safe.
  */
 final class RequiredLeader {
     private static final CallStatus NO_LEADER = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
@@ -45,12 +46,19 @@ final class RequiredLeader {
         this.nextLook = CompletableFuture.delayedExecutor(patience.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
     }
 
-    /** Opens the same streams, but those of clients that require a leader end without one. */
-    <Q, R> Rpc.Opener<Q, R> heeded(Rpc.Opener<Q, R> opener) {
-        return call -> {
-            BidiStream<Q, R> stream = opener.open(call);
-            return call.metadata("hasleader").filter("true"::equals).isPresent() ? new Led<>(call, stream) : stream;
-        };
+    /** The same method, which honours {@code hasleader}. A unary call that has begun is not interrupted, as in etcd. */
+    <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
+        Rpc<Q, R> rejecting = Rpc.unary(
+                method.path(), List.of(), method.emptyRequest(), (_, _, responder) -> responder.refuse(NO_LEADER));
+        return method.openedBy(call -> {
+            if (call.metadata("hasleader").filter("true"::equals).isEmpty()) {
+                return method.opener().open(call);
+            }
+            if (method.isUnary()) {
+                return (hasLeader() ? method : rejecting).opener().open(call);
+            }
+            return new Led<>(call, method.opener().open(call));
+        });
     }
 
     private boolean hasLeader() {

@@ -41,7 +41,7 @@ public final class V3Api {
         LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();
         methods.addAll(new KvService(context, limits).methods());
-        methods.add(new WatchService(context, feed, leader, watching.progressInterval()).watch());
+        methods.add(new WatchService(context, feed, watching.progressInterval()).watch());
         methods.addAll(new ClusterService(context, changes).methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(new AuthService(context, new PasswordHashing(context)).methods());
@@ -49,6 +49,6 @@ public final class V3Api {
         methods.addAll(new LeaseService(context, leases, limits).methods());
         methods.addAll(new LockService(waiting).methods());
         methods.addAll(new ElectionService(waiting).methods());
-        return methods;
+        return methods.stream().<Rpc<?, ?>>map(leader::enforcedOn).toList();
     }
 }

@@ -11,13 +11,13 @@ import java.util.List;
  *
  * @param progressInterval see {@link WatchSettings}
  */
-record WatchService(ServiceContext context, StoreFeed feed, RequiredLeader leader, Duration progressInterval) {
+record WatchService(ServiceContext context, StoreFeed feed, Duration progressInterval) {
 
     Rpc<WatchRequest, Message> watch() {
         return Rpc.bidirectional(
                 "/etcdserverpb.Watch/Watch",
                 List.of("watch"),
                 WatchRequest.getDefaultInstance(),
-                leader.heeded(call -> new WatcherStream(call, context, feed, progressInterval)));
+                call -> new WatcherStream(call, context, feed, progressInterval));
     }
 }

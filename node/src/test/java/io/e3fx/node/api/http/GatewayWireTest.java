@@ -109,7 +109,8 @@ class GatewayWireTest {
     @Test
     void theTokenComesInAHeader() throws Exception {
         String body = "{\"key\":\"" + base64("token") + "\"}";
-        for (String header : new String[] {"Authorization: abc.1", "Authorization: Bearer abc.1"}) {
+        for (String header :
+                new String[] {"Authorization: abc.1", "Authorization: Bearer abc.1", "Grpc-Metadata-Token: abc.1"}) {
             assertThat(client.sendJson("POST", "/v3/echo/once", body, header)
                             .answer()
                             .body())

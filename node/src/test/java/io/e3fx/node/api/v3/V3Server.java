@@ -100,6 +100,10 @@ final class V3Server implements AutoCloseable {
         var _ = served.consensus.propose(new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
     }
 
+    int port() {
+        return server.ports().getFirst();
+    }
+
     V3Store store() {
         return served.consensus.applied().state().v3();
     }

@@ -2,10 +2,19 @@ package io.e3fx.node.api.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.e3fx.messages.LeaseKeepAliveRequest;
+import io.e3fx.messages.LeaseKeepAliveResponse;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import io.e3fx.node.api.http.ListeningClient;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +86,56 @@ class V3WatchWireTest {
 
         put("a", "1");
         assertThat(WatchTalk.inShort(content.next())).isEqualTo("0@2 a=1");
+    }
+
+    @Test
+    void everyCallThatRequiresALeaderIsRejectedWithoutOne() throws Exception {
+        assertThat(range(HAS_LEADER).isOk()).isTrue();
+        var keepAlive = keepAlive();
+        keepAlive.next();
+
+        server.loseLeader();
+
+        assertHasNoLeader(range(HAS_LEADER));
+        assertHasNoLeader(keepAlive.end());
+        assertHasNoLeader(keepAlive().end());
+        assertThat(range(Map.of()).isOk()).isTrue();
+    }
+
+    @Test
+    void gatewayPassesTheRequirementOn() throws Exception {
+        server.loseLeader();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v3/kv/range"))
+                .header("Grpc-Metadata-Hasleader", "true")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}"))
+                .build();
+
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).contains("etcdserver: no leader");
+        }
+    }
+
+    private Status range(Map<String, String> metadata) throws Exception {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setSerializable(true)
+                .build();
+        var call = server.call(
+                "etcdserverpb.KV/Range", MethodType.UNARY, request, RangeResponse.getDefaultInstance(), metadata);
+        call.sentAll();
+        return call.end();
+    }
+
+    private ListeningClient<LeaseKeepAliveRequest, LeaseKeepAliveResponse> keepAlive() {
+        return server.call(
+                "etcdserverpb.Lease/LeaseKeepAlive",
+                MethodType.BIDI_STREAMING,
+                LeaseKeepAliveRequest.getDefaultInstance(),
+                LeaseKeepAliveResponse.getDefaultInstance(),
+                HAS_LEADER);
     }
 
     private static void assertHasNoLeader(Status status) {

@@ -29,6 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The common part of the services: it brings requests to the cluster, checks the rights of callers, and makes the headers of
@@ -43,6 +45,8 @@ import java.util.function.Function;
  * @param bcrypt hashes and checks passwords
  */
 record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcrypt bcrypt) {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceContext.class);
+
     /** Half the CPUs, so that a flood of wrong passwords leaves the rest to serve. */
     private static final int MAX_PASSWORD_THREADS =
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -261,15 +265,21 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> question.ask());
     }
 
-    /** Continues with the result of {@code future}; answers with a failure if there is one. */
+    /** Continues with the result of {@code future}; responds with an error if it fails or {@code consumer} throws. */
     static <T> void whenDone(Responder<?> responder, CompletableFuture<T> asked, Consumer<? super T> consumer) {
-        var _ = asked.whenComplete((result, failure) -> {
-            if (failure == null) {
-                consumer.accept(result);
-            } else {
-                responder.refuse(Statuses.of(failure));
-            }
-        });
+        var _ = asked.handle((result, failure) -> {
+                    if (failure == null) {
+                        consumer.accept(result);
+                    } else {
+                        responder.refuse(Statuses.of(failure));
+                    }
+                    return true;
+                })
+                .exceptionally(thrown -> {
+                    LOG.error("a request handler failed", thrown);
+                    responder.refuse(new CallStatus(StatusCode.INTERNAL, "internal error"));
+                    return false;
+                });
     }
 
     /** Asks the cluster. */

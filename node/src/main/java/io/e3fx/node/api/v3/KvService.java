@@ -6,6 +6,7 @@ import io.e3fx.messages.CompactionResponse;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
@@ -20,6 +21,7 @@ import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** etcd's service KV: reading and writing keys, transactions, compaction. */
 final class KvService {
@@ -83,13 +85,7 @@ final class KvService {
             return;
         }
         context.read(
-                call,
-                message.getSerializable()
-                        ? ServiceContext.Consistency.SERIALIZABLE
-                        : ServiceContext.Consistency.LINEARIZABLE,
-                RequiredPermission.of(request),
-                responder,
-                applied -> {
+                call, consistency(message.getSerializable()), RequiredPermission.of(request), responder, applied -> {
                     switch (applied.state().v3().range(request)) {
                         case V3Outcome.Answered<V3Response.Range>(var found) ->
                             responder.send(KvMessages.range(found, context.header(applied, found.revision())));
@@ -99,11 +95,37 @@ final class KvService {
     }
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
-        if (KvMessages.isComplete(message)) {
-            propose(call, KvMessages.txn(message), responder, KvMessages::txn);
-        } else {
+        if (!KvMessages.isComplete(message)) {
             responder.refuse(Statuses.of(V3Refusal.KEY_NOT_FOUND)); // case txn-empty-op
+            return;
         }
+        V3Request.Txn request = KvMessages.txn(message);
+        List<RequestOp> ops = Stream.concat(message.getSuccessList().stream(), message.getFailureList().stream())
+                .toList();
+        if (!ops.stream().allMatch(RequestOp::hasRequestRange)) {
+            propose(call, request, responder, KvMessages::txn);
+        } else if (isWellFormed(request, responder)) {
+            // A transaction that only compares has not asked for a stale result.
+            boolean isSerializable = !ops.isEmpty()
+                    && ops.stream().allMatch(op -> op.getRequestRange().getSerializable());
+            readOnlyTxn(call, request, consistency(isSerializable), responder);
+        }
+    }
+
+    /** Bypasses the Raft log, as in etcd. */
+    private void readOnlyTxn(
+            Call call, V3Request.Txn request, ServiceContext.Consistency consistency, Responder<Message> responder) {
+        context.read(call, consistency, RequiredPermission.of(request), responder, applied -> {
+            switch (applied.state().v3().apply(request).outcome()) {
+                case V3Outcome.Answered<V3Response.Txn>(var result) ->
+                    responder.send(KvMessages.txn(result, context.header(applied, result.revision())));
+                case V3Outcome.Refused<V3Response.Txn>(var refusal) -> responder.refuse(Statuses.of(refusal));
+            }
+        });
+    }
+
+    private static ServiceContext.Consistency consistency(boolean isSerializable) {
+        return isSerializable ? ServiceContext.Consistency.SERIALIZABLE : ServiceContext.Consistency.LINEARIZABLE;
     }
 
     private void compact(Call call, CompactionRequest message, Responder<CompactionResponse> responder) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.PutResponse;
+import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import java.util.List;
@@ -37,6 +39,21 @@ class KvServiceTest {
             assertThat(methods.refusal("/etcdserverpb.KV/Txn", request))
                     .isEqualTo(new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: key not found"));
         }
+    }
+
+    @Test
+    void readOnlyTransactionBypassesTheLog() {
+        methods.answer("/etcdserverpb.KV/Put", put(1), PutResponse.class);
+        var before = methods.consensus.applied();
+        TxnRequest read = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"))))
+                .build();
+
+        TxnResponse response = methods.answer("/etcdserverpb.KV/Txn", read, TxnResponse.class);
+
+        assertThat(response.getResponses(0).getResponseRange().getCount()).isEqualTo(1);
+        assertThat(methods.consensus.applied()).isSameAs(before);
     }
 
     private static PutRequest put(int valueBytes) {

@@ -101,11 +101,12 @@ final class Node implements AutoCloseable {
             case REFUSED -> Optional.empty();
         };
         Instant startedAt = clock.instant();
-        List<ApiSettings.Listener> listeners = clientListeners(config);
+        Optional<ServerTls> clientTls = clientTls(config);
         Optional<PeerTls> peerTls = peerTls(config);
         PeerQuestions questions = new PeerQuestions(peerTls);
         checkFree(addresses(config.urls().listenPeer()));
         checkFree(addresses(config.urls().listenClient()));
+        checkFree(addresses(config.urls().listenMetrics()));
 
         DataFolder folder = closedLast(DataFolder.open(
                 config.storage().dataDir(),
@@ -154,11 +155,10 @@ final class Node implements AutoCloseable {
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
         V2Api v2 = new V2Api(
                 member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT, token::isPresentedBy);
-        List<Api> apis = List.of(
-                new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)),
-                v2,
-                new MetricsApi(member, hub::watchers));
-        ApiSettings apiSettings = apiSettings(config, listeners);
+        MetricsApi metrics = new MetricsApi(member, hub::watchers);
+        List<Api> apis =
+                List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
+        ApiSettings apiSettings = apiSettings(config, listeners(config.urls().listenClient(), clientTls));
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         closedLast(new ApiServer(
@@ -168,6 +168,7 @@ final class Node implements AutoCloseable {
                         apis,
                         rpcs(member, consensus, feed, config, maxRequestBytes)))
                 .start();
+        serveMetrics(apiSettings(config, listeners(config.urls().listenMetrics(), clientTls)), stats, metrics);
 
         Command.Publish publication = new Command.Publish(
                 identity.memberId(),
@@ -178,11 +179,21 @@ final class Node implements AutoCloseable {
                 startedAt);
         Runnable published = () -> {
             readiness.ready();
+            // Test containers and scripts wait for these words of etcd.
+            log.info("ready to serve client requests");
             ready.run();
         };
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, v3);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
+    }
+
+    private void serveMetrics(ApiSettings settings, MemberCounters stats, MetricsApi metrics) throws IOException {
+        if (!settings.listeners().isEmpty()) {
+            List<Api> apis = List.of(metrics.forMetricsListeners());
+            closedLast(new ApiServer(settings, ApiLimits.DEFAULT, stats.metrics(), apis, Rpcs.NONE))
+                    .start("metrics");
+        }
     }
 
     private static int maxRequestBytes(long configuredBytes, Heap heap) {
@@ -204,8 +215,7 @@ final class Node implements AutoCloseable {
                 maxRequestBytes,
                 V3Limits.leaseSeconds(config.cluster().electionTimeout()));
         WatchSettings watching = new WatchSettings(
-                WatchSettings.DEFAULT.progressInterval(),
-                config.cluster().electionTimeout().multipliedBy(3));
+                v3.progressInterval(), config.cluster().electionTimeout().multipliedBy(3));
         Rpcs methods = V3Api.methods(member, consensus.memberChanges(), feed, consensus.leases(), limits, watching);
         return switch (v3.gateway()) {
             case SERVED -> methods;
@@ -319,10 +329,13 @@ final class Node implements AutoCloseable {
         return files.isPresent() ? Optional.of(PeerTls.open(files.get())) : Optional.empty();
     }
 
-    private static List<ApiSettings.Listener> clientListeners(NodeConfig config) throws IOException {
+    private static Optional<ServerTls> clientTls(NodeConfig config) throws IOException {
         Optional<TlsSettings> files = config.access().clientTls();
-        Optional<ServerTls> tls = files.isPresent() ? Optional.of(ServerTls.open(files.get())) : Optional.empty();
-        return config.urls().listenClient().stream()
+        return files.isPresent() ? Optional.of(ServerTls.open(files.get())) : Optional.empty();
+    }
+
+    private static List<ApiSettings.Listener> listeners(List<NodeUrl> urls, Optional<ServerTls> tls) {
+        return urls.stream()
                 .map(url -> new ApiSettings.Listener(
                         new InetSocketAddress(url.host(), url.port()),
                         tls.filter(_ -> url.scheme() == NodeUrl.Scheme.HTTPS)))

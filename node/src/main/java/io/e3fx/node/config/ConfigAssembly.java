@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns settings into a {@link NodeConfig}, after the checks that concern more than one flag, in etcd's order. */
 final class ConfigAssembly {
@@ -37,7 +38,10 @@ final class ConfigAssembly {
         var access = new Access(
                 settings.value(Flags.CORS),
                 settings.value(Flags.HOST_WHITELIST),
-                TlsAssembly.client(settings, urls.listenClient()),
+                TlsAssembly.client(
+                        settings,
+                        Stream.concat(urls.listenClient().stream(), urls.listenMetrics().stream())
+                                .toList()),
                 TlsAssembly.peer(settings, urls.listenPeer()),
                 settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
                 V3Flags.api(settings));
@@ -63,7 +67,10 @@ final class ConfigAssembly {
                 urlsToListenOn(withoutSockets(settings, Flags.LISTEN_PEER_URLS)),
                 urlsToListenOn(withoutSockets(settings, Flags.LISTEN_CLIENT_URLS)),
                 urlsToAdvertise(settings, Flags.INITIAL_ADVERTISE_PEER_URLS),
-                urlsToAdvertise(settings, Flags.ADVERTISE_CLIENT_URLS));
+                urlsToAdvertise(settings, Flags.ADVERTISE_CLIENT_URLS),
+                settings.value(Flags.LISTEN_METRICS_URLS).stream()
+                        .filter(url -> servesMetrics(settings, url))
+                        .toList());
         if (urls.listenPeer().stream().map(NodeUrl::scheme).distinct().count() > 1) {
             throw ConfigException.invalid("--listen-peer-urls=%s must be all http or all https."
                     .formatted(FlagTexts.list(urls.listenPeer())));
@@ -71,9 +78,28 @@ final class ConfigAssembly {
         return urls;
     }
 
+    /** An unusable metrics URL does not prevent a start, because earlier releases accept any. */
+    static List<String> warnings(FlagValues settings) {
+        return settings.value(Flags.LISTEN_METRICS_URLS).stream()
+                .filter(url -> !servesMetrics(settings, url))
+                .map(url -> "--listen-metrics-urls: " + url + " is ignored; use localhost or an IP address,"
+                        + " with http, or with https, --cert-file and --key-file.")
+                .toList();
+    }
+
+    private static boolean servesMetrics(FlagValues settings, NodeUrl url) {
+        boolean hasCertificate =
+                !isEmpty(settings.value(TlsFlags.CERT_FILE)) && !isEmpty(settings.value(TlsFlags.KEY_FILE));
+        return (url.scheme() == Scheme.HTTP || (url.scheme() == Scheme.HTTPS && hasCertificate)) && isBindable(url);
+    }
+
+    private static boolean isBindable(NodeUrl url) {
+        return url.host().equals("localhost") || isIpLiteral(url.host());
+    }
+
     private static List<NodeUrl> urlsToListenOn(List<NodeUrl> urls) throws ConfigException {
         for (NodeUrl url : urls) {
-            if (!url.host().equals("localhost") && !isIpLiteral(url.host())) {
+            if (!isBindable(url)) {
                 throw ConfigException.invalid("expected IP in URL for binding (" + url + ").");
             }
         }

@@ -34,7 +34,7 @@ final class FlagTypes {
     /** A whole number, decimal. */
     static final FlagType<Long> INTEGER = text -> number(text, "0|-?[1-9][0-9]*");
 
-    /** Times like {@code 1h30m} or {@code 100ms}; only checked, because no flag of this type has an effect. */
+    /** Times like {@code 1h30m} or {@code 100ms}; checked, and kept as text. */
     static final FlagType<String> DURATION = written(
             Form.DURATION, text -> matching(text, "[+-]?(0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|ms|s|m|h))+)"));
 

@@ -48,6 +48,12 @@ final class Flags {
             "URLs to listen on for other members.");
     static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = used(
             "listen-client-urls", FlagTypes.URLS, "http://localhost:2379", MEMBER, "URLs to listen on for clients.");
+    static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = used(
+            "listen-metrics-urls",
+            FlagTypes.URLS,
+            "",
+            MEMBER,
+            "Additional URLs that serve only /metrics, /health, /livez and /readyz; https as for clients.");
 
     static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = used(
             "initial-advertise-peer-urls",
@@ -159,6 +165,7 @@ final class Flags {
                             ELECTION_TIMEOUT,
                             LISTEN_PEER_URLS,
                             LISTEN_CLIENT_URLS,
+                            LISTEN_METRICS_URLS,
                             INITIAL_ADVERTISE_PEER_URLS,
                             ADVERTISE_CLIENT_URLS,
                             INITIAL_CLUSTER,

@@ -53,6 +53,7 @@ public sealed interface Invocation {
         warnings.addAll(withoutEffect(loaded.settings()));
         warnings.addAll(TlsAssembly.warnings(loaded.settings()));
         warnings.addAll(V3Flags.warnings(loaded.settings()));
+        warnings.addAll(ConfigAssembly.warnings(loaded.settings()));
         return new Run(ConfigAssembly.assemble(loaded.settings()), warnings);
     }
 

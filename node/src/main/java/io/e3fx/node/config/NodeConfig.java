@@ -26,18 +26,21 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param listenClient where clients connect
      * @param advertisePeer the URLs that this member tells other members
      * @param advertiseClient the URLs that it tells clients
+     * @param listenMetrics where only metrics and health checks are served; the only list that may be empty
      */
     public record Urls(
             List<NodeUrl> listenPeer,
             List<NodeUrl> listenClient,
             List<NodeUrl> advertisePeer,
-            List<NodeUrl> advertiseClient) {
+            List<NodeUrl> advertiseClient,
+            List<NodeUrl> listenMetrics) {
         /** Keeps copies of the lists. */
         public Urls {
             listenPeer = List.copyOf(listenPeer);
             listenClient = List.copyOf(listenClient);
             advertisePeer = List.copyOf(advertisePeer);
             advertiseClient = List.copyOf(advertiseClient);
+            listenMetrics = List.copyOf(listenMetrics);
         }
     }
 
@@ -80,7 +83,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      *
      * @param cors origins whose pages may send requests, lower-case, or {@code *} alone or among them
      * @param hostWhitelist host names that requests may ask for, or {@code *} alone or among them
-     * @param clientTls how the https URLs among those to listen on for clients speak TLS; empty when there is none
+     * @param clientTls how the https URLs among those to listen on for clients or metrics speak TLS; empty when there is none
      * @param peerTls how members speak TLS with each other; empty when their URLs are http
      * @param v2Api whether the v2 API is served
      * @param v3Api how the v3 API is served
@@ -123,8 +126,15 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param maxRequestBytes the configured limit of a request, which may exceed what the member supports
      * @param quotaBytes how much room keys and history may take; 0 for all that there is
      * @param retention how much history is kept
+     * @param progressInterval the time between progress notifications to an idle watcher
      */
-    public record V3Api(Gateway gateway, int maxTxnOps, long maxRequestBytes, long quotaBytes, Retention retention) {}
+    public record V3Api(
+            Gateway gateway,
+            int maxTxnOps,
+            long maxRequestBytes,
+            long quotaBytes,
+            Retention retention,
+            Duration progressInterval) {}
 
     /** Whether the v3 API is served as JSON. */
     public enum Gateway {

@@ -20,7 +20,6 @@ final class OtherFlags {
             new Refused("it is an old name, the authorities are named with --trusted-ca-file");
     private static final Treatment PEER_CA_FILE =
             new Refused("it is an old name, the authorities are named with --peer-trusted-ca-file");
-    private static final Treatment TLS_VERSIONS = new Refused("this node speaks TLS 1.2 and 1.3 with everybody");
     private static final Treatment CLIENT_URLS = new Refused("this node serves all clients at --listen-client-urls");
     private static final Treatment PEER_ADDRESS =
             new WithoutEffect("the address of a member is not compared with its certificate");
@@ -29,7 +28,7 @@ final class OtherFlags {
     private static final Treatment PROXY = new Refused("proxy mode is not supported, every member takes every request");
     private static final Treatment RECOVERY =
             new Refused("recovery from a lost quorum is not supported in this version");
-    private static final Treatment FSYNC = new Refused("this node always forces its log to disk");
+    private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
     private static final Treatment V2V3 = new Refused("keys of the v2 API are never kept in the v3 store");
 
     private static final Treatment V3 = new WithoutEffect("the v3 API works in its own way in this node");
@@ -53,7 +52,6 @@ final class OtherFlags {
             PEER_SKIP_ADDRESS,
             new Flag<>("ca-file", FlagTypes.PATH, "", CA_FILE),
             new Flag<>("peer-ca-file", FlagTypes.PATH, "", PEER_CA_FILE),
-            new Flag<>("tls-min-version", FlagTypes.oneOf("TLS1.2", "TLS1.3"), "TLS1.2", TLS_VERSIONS),
             new Flag<>("listen-client-http-urls", FlagTypes.URLS, "", CLIENT_URLS),
             new Flag<>("discovery-token", FlagTypes.TEXT, "", DISCOVERY),
             new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY),
@@ -84,11 +82,9 @@ final class OtherFlags {
             new Flag<>("experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", V3),
             new Flag<>("experimental-enable-lease-checkpoint-persist", FlagTypes.SWITCH, "false", V3),
             new Flag<>("experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
-            new Flag<>("experimental-watch-progress-notify-interval", FlagTypes.DURATION, "10m", V3),
             new Flag<>("experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),
             new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", METRICS),
             new Flag<>("metrics", FlagTypes.TEXT, "basic", METRICS),
-            new Flag<>("listen-metrics-urls", FlagTypes.URLS, "", METRICS),
             LOGGER,
             new Flag<>("log-package-levels", FlagTypes.TEXT, "", LOGGING),
             new Flag<>("proxy-failure-wait", FlagTypes.COUNT, "5000", UNUSED_PROXY),

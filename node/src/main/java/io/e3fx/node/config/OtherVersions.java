@@ -26,8 +26,8 @@ final class OtherVersions {
             experimental-distributed-tracing-service-name experimental-downgrade-check-time
             experimental-snapshot-catchup-entries experimental-warning-unary-request-duration feature-gates log-format
             log-rotation-config-json max-learners peer-client-cert-file peer-client-key-file raft-read-timeout raft-write-timeout
-            self-signed-cert-validity snapshot-catchup-entries socket-options tls-max-version v2-deprecation warning-apply-duration
-            warning-unary-request-duration watch-progress-notify-interval
+            self-signed-cert-validity snapshot-catchup-entries socket-options v2-deprecation warning-apply-duration
+            warning-unary-request-duration
             """;
 
     static final List<Flag<?>> FLAGS = Stream.concat(

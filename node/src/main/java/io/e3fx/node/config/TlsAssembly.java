@@ -5,6 +5,7 @@ import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.node.tls.TlsSettings.Versions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ final class TlsAssembly {
                 given(settings.value(TlsFlags.TRUSTED_CA_FILE)),
                 given(settings.value(TlsFlags.CLIENT_CRL_FILE)).filter(_ -> certificates != Certificates.NOT_ASKED),
                 hostnames.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostnames));
-        return Optional.of(new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
+        return Optional.of(
+                new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
     }
 
     /** The files for other members; empty when the URLs to listen on, which are all of one scheme, are http. */
@@ -55,7 +57,20 @@ final class TlsAssembly {
                 given(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE)),
                 given(settings.value(TlsFlags.PEER_CRL_FILE)),
                 allowedPeer(settings));
-        return Optional.of(new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES)));
+        return Optional.of(
+                new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
+    }
+
+    private static Versions versions(FlagValues settings) throws ConfigException {
+        boolean only13 = settings.value(TlsFlags.MIN_VERSION).equals("TLS1.3");
+        boolean only12 = settings.value(TlsFlags.MAX_VERSION).equals("TLS1.2");
+        if (only13 && only12) {
+            throw ConfigException.invalid("min version (TLS1.3) is greater than max version (TLS1.2).");
+        }
+        if (only13) {
+            return Versions.ONLY_1_3;
+        }
+        return only12 ? Versions.ONLY_1_2 : Versions.BOTH;
     }
 
     /** One sentence for each thing that was given for TLS and doesn't count. */

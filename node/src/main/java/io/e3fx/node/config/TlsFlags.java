@@ -62,6 +62,13 @@ final class TlsFlags {
             new Used(
                     SECURITY, "Suites of TLS 1.2 that are offered, separated by commas; those of TLS 1.3 are always."));
 
+    static final Flag<String> MIN_VERSION =
+            version("tls-min-version", "TLS1.2", "The oldest TLS version for clients and peers: TLS1.2 or TLS1.3.");
+    static final Flag<String> MAX_VERSION = version(
+            "tls-max-version",
+            "",
+            "The newest TLS version for clients and peers: TLS1.2, or TLS1.3 (also when empty).");
+
     /** All of them, in the order of the help. */
     static final List<Flag<?>> ALL = List.of(
             CERT_FILE,
@@ -77,9 +84,15 @@ final class TlsFlags {
             PEER_CRL_FILE,
             PEER_CERT_ALLOWED_CN,
             PEER_CERT_ALLOWED_HOSTNAME,
-            CIPHER_SUITES);
+            CIPHER_SUITES,
+            MIN_VERSION,
+            MAX_VERSION);
 
     private TlsFlags() {}
+
+    private static Flag<String> version(String name, String defaultText, String help) {
+        return new Flag<>(name, FlagTypes.oneOf("", "TLS1.2", "TLS1.3"), defaultText, new Used(SECURITY, help));
+    }
 
     private static Flag<Path> path(String name, String help) {
         return new Flag<>(name, FlagTypes.PATH, "", new Used(SECURITY, help));

@@ -37,9 +37,28 @@ final class V3Flags {
             "0",
             "How much history of the v3 keys is kept: hours or a time like 30m, or a number of revisions; all when 0.");
 
-    static final List<Flag<?>> ALL =
-            List.of(GATEWAY, MAX_TXN_OPS, MAX_REQUEST_BYTES, QUOTA, COMPACTION_MODE, COMPACTION_RETENTION);
+    static final Flag<String> PROGRESS_INTERVAL = used(
+            "watch-progress-notify-interval",
+            FlagTypes.DURATION,
+            "10m",
+            "Time between progress notifications to an idle watcher that requests them; at least 100ms.");
+    static final Flag<String> EXPERIMENTAL_PROGRESS_INTERVAL = used(
+            "experimental-watch-progress-notify-interval",
+            FlagTypes.DURATION,
+            "10m",
+            "The name of --watch-progress-notify-interval before etcd 3.6; the newer name takes precedence.");
 
+    static final List<Flag<?>> ALL = List.of(
+            GATEWAY,
+            MAX_TXN_OPS,
+            MAX_REQUEST_BYTES,
+            QUOTA,
+            COMPACTION_MODE,
+            COMPACTION_RETENTION,
+            PROGRESS_INTERVAL,
+            EXPERIMENTAL_PROGRESS_INTERVAL);
+
+    private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
 
     private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|us|µs|ms|s|m|h)");
@@ -52,7 +71,18 @@ final class V3Flags {
                 (int) Math.min(settings.value(MAX_TXN_OPS), Integer.MAX_VALUE),
                 settings.value(MAX_REQUEST_BYTES),
                 Math.max(0, settings.value(QUOTA)),
-                retention(settings).orElseGet(Retention.Everything::new));
+                retention(settings).orElseGet(Retention.Everything::new),
+                progressInterval(settings));
+    }
+
+    /** As in etcd, an interval that is not positive means the default. */
+    private static Duration progressInterval(FlagValues settings) {
+        Flag<String> flag = settings.isGiven(PROGRESS_INTERVAL) ? PROGRESS_INTERVAL : EXPERIMENTAL_PROGRESS_INTERVAL;
+        Duration interval = period(settings.value(flag))
+                .filter(Duration::isPositive)
+                .or(() -> period(flag.defaultText()))
+                .orElseThrow();
+        return interval.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : interval;
     }
 
     /** Unusable compaction settings do not prevent a start, because earlier releases accept any text. */

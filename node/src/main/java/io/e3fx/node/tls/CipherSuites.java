@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/** The versions and cipher suites that are offered. */
+/** The cipher suites that are offered. */
 final class CipherSuites {
-    static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
-
     private CipherSuites() {}
 
     /**

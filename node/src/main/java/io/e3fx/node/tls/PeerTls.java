@@ -43,7 +43,7 @@ public final class PeerTls {
 
     /** {@return the versions of TLS, the best first} */
     public List<String> protocols() {
-        return CipherSuites.PROTOCOLS;
+        return files.versions().protocols();
     }
 
     /** {@return the cipher suites that are offered} */

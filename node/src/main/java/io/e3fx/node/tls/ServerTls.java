@@ -37,7 +37,7 @@ public final class ServerTls {
         SSLEngine engine = context.value().createSSLEngine();
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(files.clients().certificates() != Certificates.NOT_ASKED);
-        engine.setEnabledProtocols(CipherSuites.PROTOCOLS.toArray(String[]::new));
+        engine.setEnabledProtocols(files.versions().protocols().toArray(String[]::new));
         engine.setEnabledCipherSuites(cipherSuites);
         return engine;
     }

@@ -11,8 +11,9 @@ import java.util.Optional;
  * @param key its private key in PEM: PKCS #8, PKCS #1 (RSA) or SEC 1 (EC), not encrypted
  * @param clients which clients are taken
  * @param cipherSuites names of the suites of TLS 1.2 that are offered; empty for a safe choice
+ * @param versions the TLS versions that are offered
  */
-public record TlsSettings(Path certificate, Path key, Clients clients, List<String> cipherSuites) {
+public record TlsSettings(Path certificate, Path key, Clients clients, List<String> cipherSuites, Versions versions) {
 
     /** Keeps a copy of the list. */
     public TlsSettings {
@@ -51,6 +52,25 @@ public record TlsSettings(Path certificate, Path key, Clients clients, List<Stri
          * @param names any of these matches, and so does a name that is all of them joined by commas
          */
         record CommonName(List<String> names) implements AllowedName {}
+    }
+
+    /** The TLS versions that are offered. */
+    public enum Versions {
+        /** TLS 1.2 and 1.3. */
+        BOTH,
+        /** TLS 1.2. */
+        ONLY_1_2,
+        /** TLS 1.3. */
+        ONLY_1_3;
+
+        /** Java's names, the newest first. */
+        List<String> protocols() {
+            return switch (this) {
+                case BOTH -> List.of("TLSv1.3", "TLSv1.2");
+                case ONLY_1_2 -> List.of("TLSv1.2");
+                case ONLY_1_3 -> List.of("TLSv1.3");
+            };
+        }
     }
 
     /** Whether clients have to show a certificate. */

@@ -153,7 +153,6 @@ class ConfigFileTest {
     void aKeyOfAnotherVersionIsAWarningUnlessSomebodyReliesOnIt() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
                 .containsExactly("--memory-mlock has no effect: it belongs to another version of etcd.");
-        assertThat(refused("tls-min-version: TLS1.3").line()).contains("--tls-min-version can't be used");
         assertThat(refused("client-transport-security: {ca-file: x}").line())
                 .contains("--ca-file can't be used", "--trusted-ca-file");
     }

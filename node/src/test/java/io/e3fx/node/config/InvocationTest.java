@@ -35,7 +35,7 @@ class InvocationTest {
     void withoutFlagsEverythingHasEtcdsDefault() throws Exception {
         var expected = new NodeConfig(
                 "default",
-                new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT),
+                new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of()),
                 new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty()),
                 new Cluster(
                         new InitialCluster("default=http://localhost:2380", "default", DEFAULT_PEER, Scheme.HTTP),
@@ -50,13 +50,31 @@ class InvocationTest {
                         Optional.empty(),
                         Optional.empty(),
                         V2Api.SERVED,
-                        new V3Api(Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything())),
+                        new V3Api(
+                                Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything(), Duration.ofMinutes(10))),
                 new Operation(
                         new StandardInput.Ignored(),
                         NodeConfig.FaultOrders.REFUSED,
                         new Logging(LogLevel.INFO, List.of(Standard.ERROR))));
 
         assertThat(Invocation.of(List.of(), Map.of())).isEqualTo(new Invocation.Run(expected, List.of()));
+    }
+
+    @Test
+    void unusableMetricsUrlsAreIgnoredWithAWarning() throws Exception {
+        String urls = "http://127.0.0.1:2381,https://127.0.0.1:2382,http://etcd1:2383,unix://localhost:2384";
+        var run = (Invocation.Run) Invocation.of(List.of("--listen-metrics-urls=" + urls), Map.of());
+
+        assertThat(run.config().urls().listenMetrics()).containsExactly(http("127.0.0.1", 2381));
+        assertThat(run.warnings()).hasSize(3).allMatch(warning -> warning.contains("is ignored"));
+    }
+
+    @Test
+    void unsafeNoFsyncStartsWithAWarning() throws Exception {
+        var run = (Invocation.Run) Invocation.of(List.of("--unsafe-no-fsync"), Map.of());
+
+        assertThat(run.warnings())
+                .containsExactly("--unsafe-no-fsync has no effect: this member always fsyncs its log.");
     }
 
     @Test
@@ -67,7 +85,8 @@ class InvocationTest {
                         List.of(http("0.0.0.0", 2380)),
                         List.of(http("127.0.0.1", 2379), http("::1", 2379)),
                         List.of(http("etcd2", 2380)),
-                        List.of(http("etcd2", 2379))),
+                        List.of(http("etcd2", 2379)),
+                        List.of()),
                 new Storage(
                         Path.of("/data/2"), Optional.of(Path.of("/wal/2")), 5000, 7, Optional.of(Path.of("/saved"))),
                 new Cluster(
@@ -87,7 +106,7 @@ class InvocationTest {
                         Optional.empty(),
                         Optional.empty(),
                         V2Api.OFF,
-                        new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50))),
+                        new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50), Duration.ofMinutes(10))),
                 new Operation(
                         new StandardInput.EndsNode(Optional.of(Path.of("/run/stay"))),
                         NodeConfig.FaultOrders.TAKEN,

@@ -114,7 +114,6 @@ class RefusedInvocationTest {
                 "--discovery=http://h:1/x | --discovery can't be used: discovery is not supported in this version, name the members with --initial-cluster.",
                 "--proxy=on | --proxy can't be used: proxy mode is not supported, every member takes every request.",
                 "--force-new-cluster | --force-new-cluster can't be used: recovery from a lost quorum is not supported in this version.",
-                "--unsafe-no-fsync | --unsafe-no-fsync can't be used: this node always forces its log to disk.",
                 "--experimental-enable-v2v3=/x | --experimental-enable-v2v3 can't be used: keys of the v2 API are never kept in the v3 store."
             })
     void whatSomebodyMayRelyOnAndIsMissingIsRefusedNotIgnored(String word, String reason) {

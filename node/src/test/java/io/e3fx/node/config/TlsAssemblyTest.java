@@ -1,12 +1,14 @@
 package io.e3fx.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.node.tls.TlsSettings.Versions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,8 @@ class TlsAssemblyTest {
                                 Optional.of(Path.of("ca.pem")),
                                 Optional.of(Path.of("r.pem")),
                                 new AllowedName.Hostname(List.of("h", "i"))),
-                        List.of("A", "B")));
+                        List.of("A", "B"),
+                        Versions.BOTH));
     }
 
     @Test
@@ -52,7 +55,8 @@ class TlsAssemblyTest {
                         Path.of("c.pem"),
                         Path.of("k.pem"),
                         new Clients(Certificates.NOT_ASKED, Optional.empty(), Optional.empty(), new AllowedName.Any()),
-                        List.of()));
+                        List.of(),
+                        Versions.BOTH));
     }
 
     @Test
@@ -134,7 +138,8 @@ class TlsAssemblyTest {
                                 Optional.of(Path.of("ca.pem")),
                                 Optional.of(Path.of("r.pem")),
                                 new AllowedName.CommonName(List.of("n"))),
-                        List.of("A")));
+                        List.of("A"),
+                        Versions.BOTH));
     }
 
     @ParameterizedTest
@@ -167,6 +172,20 @@ class TlsAssemblyTest {
                 .containsExactly(
                         "The scheme of peer url http://localhost:2380 is HTTP while peer key/cert files are presented. Ignored peer key/cert files.",
                         "The scheme of peer url http://localhost:2380 is HTTP while client cert auth (--peer-client-cert-auth) is enabled. Ignored client cert auth for this url.");
+    }
+
+    @Test
+    void versionsCanBeLimited() throws Exception {
+        assertThat(versions("TLS1.2", "TLS1.3")).isEqualTo(Versions.BOTH);
+        assertThat(versions("TLS1.3", "")).isEqualTo(Versions.ONLY_1_3);
+        assertThat(versions("", "TLS1.2")).isEqualTo(Versions.ONLY_1_2);
+        assertThatThrownBy(() -> versions("TLS1.3", "TLS1.2")).isInstanceOf(ConfigException.class);
+    }
+
+    private static Versions versions(String min, String max) throws ConfigException {
+        return tls("--cert-file=c", "--key-file=k", "--tls-min-version=" + min, "--tls-max-version=" + max)
+                .orElseThrow()
+                .versions();
     }
 
     private static Optional<TlsSettings> tls(String... flags) throws ConfigException {

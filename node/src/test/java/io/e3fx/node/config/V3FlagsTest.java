@@ -60,6 +60,15 @@ class V3FlagsTest {
         assertThat(api("--max-request-bytes=" + bytes).maxRequestBytes()).isEqualTo(bytes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5s, 5000", "100ms, 100", "99ms, 100", "0, 600000", "-1s, 600000"})
+    void progressIntervalHasBothNames(String text, long millis) throws Exception {
+        for (String flag : List.of("--watch", "--experimental-watch")) {
+            assertThat(api(flag + "-progress-notify-interval=" + text).progressInterval())
+                    .hasMillis(millis);
+        }
+    }
+
     @Test
     void negativeQuotaIsNone() throws Exception {
         assertThat(api("--quota-backend-bytes=-1").quotaBytes()).isZero();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.node.tls.TlsSettings.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,16 @@ class ServerTlsTest {
                         "TLS_CHACHA20_POLY1305_SHA256");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ONLY_1_2, TLSv1.2", "ONLY_1_3, TLSv1.3"})
+    void versionLimitAppliesToClientsAndPeers(Versions versions, String protocol) throws Exception {
+        var files =
+                new TlsSettings(TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(), versions);
+
+        assertThat(ServerTls.open(files).newEngine().getEnabledProtocols()).containsExactly(protocol);
+        assertThat(PeerTls.open(files).protocols()).containsExactly(protocol);
+    }
+
     @Test
     void unknownSuiteIsOneLine() {
         assertThatThrownBy(() -> ServerTls.open(withSuites("FOO")))
@@ -62,7 +73,7 @@ class ServerTlsTest {
         Path pem = TestTls.file(certificate + ".pem");
         Path wrong = TestTls.file(key + ".key");
 
-        assertThatThrownBy(() -> ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANYBODY, List.of())))
+        assertThatThrownBy(() -> ServerTls.open(new TlsSettings(pem, wrong, TestTls.ANYBODY, List.of(), Versions.BOTH)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("tls: private key does not match public key (%s, %s)", wrong, pem);
     }
@@ -83,7 +94,7 @@ class ServerTlsTest {
         Path pem = folder.resolve("server.pem");
         Path key = folder.resolve("server.key");
         copy("ec", pem, key, 1);
-        ServerTls tls = ServerTls.open(new TlsSettings(pem, key, TestTls.ANYBODY, List.of()));
+        ServerTls tls = ServerTls.open(new TlsSettings(pem, key, TestTls.ANYBODY, List.of(), Versions.BOTH));
         assertThat(Handshake.serverName(tls)).isEqualTo("CN=ec");
 
         copy("rsa", pem, key, 2);
@@ -108,7 +119,8 @@ class ServerTlsTest {
     }
 
     private static TlsSettings withSuites(String... suites) {
-        return new TlsSettings(TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites));
+        return new TlsSettings(
+                TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites), Versions.BOTH);
     }
 
     private static TlsSettings required(Path authorities, Path revoked) {

@@ -3,6 +3,7 @@ package io.e3fx.node.tls;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.node.tls.TlsSettings.Versions;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ public final class TestTls {
 
     /** A server with {@code NAME.pem} and {@code NAME.key}. */
     public static TlsSettings files(String name, Clients clients) {
-        return new TlsSettings(file(name + ".pem"), file(name + ".key"), clients, List.of());
+        return new TlsSettings(file(name + ".pem"), file(name + ".key"), clients, List.of(), Versions.BOTH);
     }
 
     /** Clients that the authority has signed. */

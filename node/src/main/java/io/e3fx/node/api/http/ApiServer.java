@@ -88,6 +88,15 @@ public final class ApiServer implements AutoCloseable {
      *     listen tcp 127.0.0.1:2379: bind: address already in use}
      */
     public void start() throws IOException {
+        start("clients");
+    }
+
+    /**
+     * Like {@link #start()}.
+     *
+     * @param purpose what the log says is served
+     */
+    public void start(String purpose) throws IOException {
         try {
             for (ClientConnector connector : connectors) {
                 connector.listen();
@@ -102,7 +111,8 @@ public final class ApiServer implements AutoCloseable {
         }
         for (ClientConnector connector : connectors) {
             LOG.info(
-                    "serving clients host={} port={} tls={}",
+                    "serving {} host={} port={} tls={}",
+                    purpose,
                     connector.getHost(),
                     connector.getLocalPort(),
                     connector.isSecure());

@@ -25,6 +25,26 @@ public final class MetricsApi implements Api {
         debugVars = new DebugVars(member);
     }
 
+    /** The part that {@code --listen-metrics-urls} serves: metrics and health checks. */
+    public Api forMetricsListeners() {
+        return new Api() {
+            @Override
+            public boolean serves(String path) {
+                return MetricsApi.this.serves(path) && !path.equals("/version") && !path.equals("/debug/vars");
+            }
+
+            @Override
+            public HttpMetrics.Endpoint group(String path) {
+                return MetricsApi.this.group(path);
+            }
+
+            @Override
+            public void handle(ServerExchange exchange) {
+                MetricsApi.this.handle(exchange);
+            }
+        };
+    }
+
     @Override
     public boolean serves(String path) {
         return switch (path) {

@@ -16,6 +16,7 @@ import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.node.tls.TlsSettings.Versions;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -187,7 +188,7 @@ class PeerSecurityTest {
                 new Clients(Certificates.REQUIRED, Optional.of(authorities), Optional.empty(), new AllowedName.Any());
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
-            cluster.speakTls(id, PeerTls.open(new TlsSettings(own, key, clients, List.of())));
+            cluster.speakTls(id, PeerTls.open(new TlsSettings(own, key, clients, List.of(), Versions.BOTH)));
             cluster.startAll();
             String address = cluster.address(id);
             Optional<PeerTls> other = Optional.of(member("rsa"));

@@ -22,6 +22,7 @@ import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -206,24 +207,33 @@ abstract class HistoryScenarios extends V3Window {
 
     @Test
     @Tag("long")
-    void aDeletionOf50000KeysIsRestoredCompletely() {
+    void aLargeDeletionIsRestoredCompletely() {
+        int count = largeDeletionKeys();
+        String keys = String.format(Locale.ENGLISH, "%,d", count);
         String value = "v".repeat(400);
-        for (int first = 0; first < 50_000; first += 125) {
+        for (int first = 0; first < count; first += 125) {
             fill("/many/", first, 125, value);
         }
         delete("/many/");
         connect();
         run(AppCommand.DELETED);
-        driver.await("the deletion", LONG, () -> driver.showsPartly("Revision 402: 50,000 keys"));
+        driver.await(
+                "the deletion",
+                LONG,
+                () -> driver.showsPartly("Revision " + (count / 125 + 2) + ": " + keys + " keys"));
         driver.click("#deleted-keys");
         driver.await("one key", () -> driver.shows("Restore 1 key"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
-        driver.await("all keys", () -> driver.shows("Restore 50,000 keys"));
+        driver.await("all keys", () -> driver.shows("Restore " + keys + " keys"));
         driver.click("#deleted-keys");
         driver.click("#deleted-restore-all");
-        driver.await("the report", LONG, () -> driver.showsToast("50,000 of 50,000 done"));
-        assertThat(count("/many/")).isEqualTo(50_000);
-        assertThat(get("/many/49999")).isEqualTo(value + 49_999);
+        driver.await("the report", LONG, () -> driver.showsToast(keys + " of " + keys + " done"));
+        assertThat(count("/many/")).isEqualTo(count);
+        assertThat(get("/many/" + (count - 1))).isEqualTo(value + (count - 1));
+    }
+
+    int largeDeletionKeys() {
+        return 50_000;
     }
 
     @Test

@@ -18,4 +18,10 @@ class RealEtcdHistoryScenariosIT extends HistoryScenarios {
     OneMember member(Path folder) throws IOException {
         return OneMember.ofEtcdWithoutV2(folder);
     }
+
+    /** Debian's etcd 3.4 needs minutes of CPU time to send the previous values of 50,000 deleted keys. */
+    @Override
+    int largeDeletionKeys() {
+        return 12_500;
+    }
 }

@@ -22,8 +22,9 @@ import picocli.CommandLine.Spec;
             "  e3fx up",
             "  e3fx up demo --members 5 --detach",
             "  e3fx ps demo",
-            "  e3fx ctl set /greeting Hello",
-            "  e3fx ctl -C http://127.0.0.1:22379 member list"
+            "  e3fx etcdctl put greeting Hello",
+            "  e3fx etcdctl --endpoints http://127.0.0.1:22379 member list",
+            "  e3fx run -- go test ./..."
         })
 final class E3fxCommand implements Callable<Integer> {
 

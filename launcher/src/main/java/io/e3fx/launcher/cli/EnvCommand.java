@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.LinkedHashMap;
@@ -21,14 +22,14 @@ import picocli.CommandLine.Option;
         name = "env",
         description = {
             "Print variables for a shell, by which programs find a cluster.",
-            "etcdctl, 'e3fx ctl' and the other commands of e3fx look at them."
+            "etcdctl, 'e3fx etcdctl' and the other commands of e3fx look at them."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {"0:done", "1:there is no such cluster", "2:wrong arguments", "3:it does not run"},
         footer = {
             "",
             "Examples:",
-            "  eval \"$(e3fx env demo)\"",
+            "  eval \"$(e3fx env demo --api 3)\"",
             "  eval \"$(e3fx env --unset)\"",
             "  e3fx env --shell fish | source",
             "  e3fx env --shell powershell | Out-String | Invoke-Expression"
@@ -61,12 +62,18 @@ final class EnvCommand implements Callable<Integer> {
             description = "Take the variables away again.")
     private boolean unset;
 
+    @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 2).")
+    private int api = 2;
+
     EnvCommand(CommandContext place) {
         this.place = place;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException {
+        if (api != 2 && api != 3) {
+            throw new CommandFailure(ExitCode.USAGE, "--api is 2 or 3, not " + api);
+        }
         Shell language = shell.orElseGet(this::ofUser);
         if (unset) {
             VARIABLES.forEach(name -> place.console().out().println(unset(language, name)));
@@ -77,17 +84,19 @@ final class EnvCommand implements Callable<Integer> {
         if (!seen.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        values(known, seen).forEach((name, value) -> place.console().out().println(set(language, name, value)));
+        variables(known.name(), api, seen.layout())
+                .forEach((name, value) -> place.console().out().println(set(language, name, value)));
         return ExitCode.OK;
     }
 
-    private static SequencedMap<String, String> values(KnownCluster known, ClusterStatus seen) {
+    /** The variables by which programs find this cluster. */
+    static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) {
         SequencedMap<String, String> values = new LinkedHashMap<>();
-        values.put(VARIABLES.get(0), known.name());
-        values.put(VARIABLES.get(1), "2");
+        values.put(VARIABLES.get(0), cluster);
+        values.put(VARIABLES.get(1), Integer.toString(api));
         values.put(
                 VARIABLES.get(2),
-                seen.layout().endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+                layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
         return values;
     }
 

@@ -20,7 +20,7 @@ final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "COMMAND", description = "The command, such as: ctl set")
+    @Parameters(paramLabel = "COMMAND", description = "The command, such as: etcdctl put")
     private List<String> path = new ArrayList<>();
 
     HelpCommand(Console console) {

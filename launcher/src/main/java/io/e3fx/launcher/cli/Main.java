@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cli.ctl.Ctl;
+import io.e3fx.launcher.cli.ctl.V3Fallback;
 import io.e3fx.launcher.cli.ctl.v3.CtlV3;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.ProcessArguments;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main {
 
     private static final String CTL = "ctl";
+    private static final String ETCDCTL = "etcdctl";
 
     private Main() {}
 
@@ -36,8 +39,12 @@ public final class Main {
 
     /** Runs one command; returns its exit status. */
     public static int run(Console console, Map<String, String> environment, String... args) {
-        if (args.length > 0 && args[0].equals(CTL) && CtlV3.isMeant(environment)) {
-            return CtlV3.run(console, environment, Arrays.asList(args).subList(1, args.length));
+        String name = args.length > 0 ? args[0] : "";
+        List<String> rest = Arrays.stream(args).skip(1).toList();
+        boolean isCtl = name.equals(CTL) || name.equals(ETCDCTL);
+        String api = environment.getOrDefault("ETCDCTL_API", "");
+        if (isCtl && (api.equals("3") || (name.equals(ETCDCTL) && !api.equals("2")))) {
+            return CtlV3.run(name, console, environment, rest);
         }
         CommandLine line;
         try {
@@ -51,7 +58,7 @@ public final class Main {
             return ExitCode.FAILED;
         }
         try {
-            return line.execute(canonical(line, Arrays.asList(args)).toArray(String[]::new));
+            return isCtl ? runV2(line, name, rest, console, environment) : line.execute(args);
         } catch (ParameterException e) {
             return explain(e, console);
         }
@@ -67,6 +74,8 @@ public final class Main {
         line.addSubcommand(new HelpCommand(console));
         line.addSubcommand(new VersionCommand(console));
         addHelp(line);
+        // For help, completion and the manual page. It has its own help options.
+        line.addSubcommand(CtlV3.subcommand(ETCDCTL, console, environment));
         line.getCommandSpec()
                 .addOption(OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
@@ -80,6 +89,7 @@ public final class Main {
     private static void addClusterCommands(CommandLine line, CommandContext place) {
         line.addSubcommand(new UpCommand(place));
         line.addSubcommand(new DownCommand(place));
+        line.addSubcommand(new CommandLine(new RunCommand(place)).setStopAtPositional(true));
         line.addSubcommand(new PsCommand(place));
         line.addSubcommand(new StatusCommand(place));
         line.addSubcommand(new LsCommand(place));
@@ -112,15 +122,19 @@ public final class Main {
         });
     }
 
-    /** Reads the arguments of {@code ctl} as etcdctl does, and the others as picocli does. */
-    private static List<String> canonical(CommandLine line, List<String> args) {
-        CommandLine ctl = line.getSubcommands().get(CTL);
-        if (ctl == null || args.isEmpty() || !args.getFirst().equals(CTL)) {
-            return args;
+    /** Runs a command of etcdctl with the v2 API, unless only v3 has it. */
+    private static int runV2(
+            CommandLine line, String name, List<String> args, Console console, Map<String, String> environment) {
+        CommandLine v2 = Objects.requireNonNull(line.getSubcommands().get(CTL));
+        CommandLine v3 = Objects.requireNonNull(line.getSubcommands().get(ETCDCTL));
+        Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, CtlV3.ELSEWHERE, args, environment);
+        if (fallback.isPresent()) {
+            return CtlV3.run(
+                    name, console, fallback.get().environment(), fallback.get().arguments());
         }
         List<String> canonical = new ArrayList<>(List.of(CTL));
-        canonical.addAll(Ctl.canonical(ctl, args.subList(1, args.size())));
-        return canonical;
+        canonical.addAll(Ctl.canonical(v2, args));
+        return line.execute(canonical.toArray(String[]::new));
     }
 
     private static void addHelp(CommandLine line) {

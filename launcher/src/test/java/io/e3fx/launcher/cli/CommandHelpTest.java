@@ -19,7 +19,7 @@ class CommandHelpTest {
     static List<String> commands() {
         return line().getSubcommands().values().stream()
                 .map(CommandLine::getCommandName)
-                .filter(name -> !List.of("ctl", "help", "version").contains(name))
+                .filter(name -> !List.of("ctl", "etcdctl", "help", "version").contains(name))
                 .distinct()
                 .toList();
     }

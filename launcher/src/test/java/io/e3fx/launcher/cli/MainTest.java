@@ -23,7 +23,7 @@ class MainTest {
         Ran ran = argument.isEmpty() ? run() : run(argument);
 
         assertThat(ran.status()).isZero();
-        assertThat(ran.out()).contains("up ", "ctl ", "node ", "app ", "Examples:");
+        assertThat(ran.out()).contains("up ", "run ", "ctl ", "e3fx etcdctl put ", "node ", "app ", "Examples:");
         assertThat(ran.err()).isEmpty();
     }
 
@@ -52,6 +52,7 @@ class MainTest {
     @Test
     void badArgumentsAreOneLineAndAHintWithStatus2() {
         assertThat(run("nosuch")).isEqualTo(new Ran(2, "", "e3fx: there is no command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("env", "--api", "4")).isEqualTo(new Ran(2, "", "e3fx: --api is 2 or 3, not 4\n"));
         assertThat(run("up", "--nosuch"))
                 .isEqualTo(new Ran(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
     }

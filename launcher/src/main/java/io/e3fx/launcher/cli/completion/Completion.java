@@ -32,8 +32,8 @@ public final class Completion {
     /** Says which cluster's members are meant. */
     static final List<String> CLUSTER_OPTIONS = List.of("-c", "--cluster");
 
-    /** The command whose operands and option values may be files; those of the other commands are not. */
-    private static final String ETCDCTL = "ctl";
+    /** The commands whose operands and option values may be files; those of the other commands are not. */
+    private static final List<String> ETCDCTL = List.of("ctl", "etcdctl");
 
     /** The word of help texts for the name of a cluster. */
     private static final String CLUSTER_LABEL = "NAME";
@@ -141,14 +141,14 @@ public final class Completion {
 
     private void collect(CommandLine line, String path) {
         CommandSpec spec = line.getCommandSpec();
-        boolean isEtcdctl = path.equals(ETCDCTL) || path.startsWith(ETCDCTL + " ");
+        boolean isEtcdctl = ETCDCTL.contains(path.split(" ", 2)[0]);
         List<Choice> options = spec.options().stream()
                 .filter(option -> !option.hidden())
                 .map(option -> choice(option, isEtcdctl))
                 .toList();
         Value operand = spec.positionalParameters().stream()
                 .findFirst()
-                .map(positional -> value(positional, isEtcdctl))
+                .map(positional -> value(positional, isEtcdctl || path.equals("run")))
                 .orElseGet(Value.Nothing::new);
         Map<String, String> commands = new TreeMap<>();
         places.add(new Place(path, commands, options, operand));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Spec;
         name = "ctl",
         description = {
             "Keys and members from the command line, as etcdctl does it with ETCDCTL_API=2:",
-            "the same commands, options, output and exit statuses."
+            "the same commands, options, output and exit statuses.",
+            "Commands that only v3 has, such as put, use the v3 API: see 'e3fx etcdctl'."
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit statuses:%n",
@@ -93,6 +95,8 @@ final class CtlCommand implements Callable<Integer> {
             description = "Show the version.")
     private boolean version;
 
+    private Optional<String> requiredKey = Optional.empty();
+
     CtlCommand(Console console, ConnectionOptions connection) {
         this.console = console;
         this.connection = connection;
@@ -122,6 +126,12 @@ final class CtlCommand implements Callable<Integer> {
     /** Learns the members, as etcdctl does, and works with all of them on keys. */
     int keys(Work work) throws InterruptedException {
         return connected(work, Manner.KEYS);
+    }
+
+    /** The same for a key that must exist, the first argument: if it is missing but exists in v3, a hint says so. */
+    int existingKey(List<String> arguments, Work work) throws InterruptedException {
+        requiredKey = arguments.stream().findFirst();
+        return keys(work);
     }
 
     /** The same for members, users and roles, whose failures etcdctl tells in fewer words. */
@@ -197,11 +207,11 @@ final class CtlCommand implements Callable<Integer> {
             throws InterruptedException {
         debug("Cluster-Endpoints: " + joined(endpoints, ", "));
         try (V2Client client = new V2Client(endpoints, options)) {
-            return run(work, session(client), manner);
+            return run(work, session(client), manner, options);
         }
     }
 
-    private int run(Work work, CtlSession session, Manner manner) throws InterruptedException {
+    private int run(Work work, CtlSession session, Manner manner, ClientOptions options) throws InterruptedException {
         try {
             return work.run(session);
         } catch (EtcdException e) {
@@ -209,6 +219,9 @@ final class CtlCommand implements Callable<Integer> {
                 case KEYS, GIVEN -> {
                     console.err().print(CtlErrors.whole(e));
                     connection.advice(e).ifPresent(console.err()::println);
+                    if (requiredKey.isPresent()) {
+                        V3KeyHint.of(e, requiredKey.get(), options).ifPresent(console.err()::println);
+                    }
                     yield CtlExitCode.SERVER_ERROR;
                 }
                 case CLUSTER -> {

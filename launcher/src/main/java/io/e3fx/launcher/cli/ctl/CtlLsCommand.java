@@ -51,7 +51,7 @@ final class CtlLsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.existingKey(arguments, session -> {
             List<ReadOption> options = new ArrayList<>();
             if (sort) {
                 options.add(ReadOption.SORTED);

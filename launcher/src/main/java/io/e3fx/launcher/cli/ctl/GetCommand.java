@@ -36,7 +36,7 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
             List<ReadOption> options = new ArrayList<>();
             if (sort) {

@@ -56,7 +56,7 @@ final class RmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
             Optional<Condition> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output().changedKey(session.ask(client -> remove(client, key, condition)));

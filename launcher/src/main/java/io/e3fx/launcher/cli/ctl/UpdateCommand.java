@@ -31,7 +31,7 @@ final class UpdateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return ctl.keys(session -> {
+        return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
             ctl.output().changed(session.ask(client -> client.update(key, value, time.ttl())));

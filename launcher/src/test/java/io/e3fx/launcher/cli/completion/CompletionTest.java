@@ -84,7 +84,8 @@ class CompletionTest {
     @ParameterizedTest
     @EnumSource
     void commandsAreOffered(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "")).contains("up", "ctl", "node", "app", "ls");
+        assertThat(offered(shell, "")).contains("up", "run", "ctl", "etcdctl", "node", "app", "ls");
+        assertThat(offered(shell, "etcdctl", "endpoint", "")).containsExactlyInAnyOrder("health", "status");
         assertThat(offered(shell, "st")).containsExactlyInAnyOrder("start", "stop", "status");
         assertThat(offered(shell, "ctl", "member", "")).containsExactlyInAnyOrder("add", "list", "remove", "update");
     }
@@ -163,6 +164,8 @@ class CompletionTest {
         assertThat(offered(shell, "down", "etcf")).isEmpty();
         String file = shell == Completion.Shell.FISH ? "etcfile" : "FILES";
         assertThat(offered(shell, "node", "--config-file", "etcf")).containsExactly(file);
+        assertThat(offered(shell, "etcdctl", "--cacert", "etcf")).containsExactly(file);
+        assertThat(offered(shell, "run", "etcf")).containsExactly(file);
         assertThat(offered(shell, "ctl", "--ca-file", "etcf")).containsExactly(file);
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** All of {@code e3fx ctl} with {@code ETCDCTL_API=3}. */
+/** The v3 commands of {@code e3fx etcdctl} and {@code e3fx ctl}. */
 public final class CtlV3 {
 
     /** The work of a command. */
@@ -36,7 +36,7 @@ public final class CtlV3 {
     private static final String API_LEVEL = "3.4";
 
     /** Commands and options that only etcdctl has. */
-    private static final Set<String> ELSEWHERE = Set.of(
+    public static final Set<String> ELSEWHERE = Set.of(
             "alarm",
             "check",
             "defrag",
@@ -56,30 +56,33 @@ public final class CtlV3 {
             "--keepalive-time",
             "--keepalive-timeout");
 
+    private final String commandName;
     private final Console console;
     private final Map<String, String> environment;
     private final CommandLine line;
 
-    private CtlV3(Console console, Map<String, String> environment) {
+    private CtlV3(String commandName, Console console, Map<String, String> environment) {
+        this.commandName = commandName;
         this.console = console;
         this.environment = environment;
         this.line = commandLine();
     }
 
-    /** Whether the environment asks for the v3 API. */
-    public static boolean isMeant(Map<String, String> environment) {
-        return "3".equals(environment.get("ETCDCTL_API"));
+    /** The commands, to be listed below {@code e3fx} under this name. Only {@link #run} executes them. */
+    public static CommandLine subcommand(String name, Console console, Map<String, String> environment) {
+        return new CtlV3(name, console, environment).line.setCommandName(name);
     }
 
     /**
      * Runs one command; returns its exit status.
      *
+     * @param name the name that was typed, for help and messages
      * @param console where it reads and prints
      * @param environment the variables {@code ETCDCTL_*}
-     * @param arguments those behind {@code ctl}
+     * @param arguments those after the name
      */
-    public static int run(Console console, Map<String, String> environment, List<String> arguments) {
-        return new CtlV3(console, environment).line.execute(arguments.toArray(String[]::new));
+    public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
+        return new CtlV3(name, console, environment).line.execute(arguments.toArray(String[]::new));
     }
 
     /** Reads a command that stands in another one's input. */
@@ -89,8 +92,16 @@ public final class CtlV3 {
     }
 
     private CommandLine commandLine() {
-        CommandLine ctl =
-                group("e3fx ctl", "Keys and members from the command line, as etcdctl does it with ETCDCTL_API=3.");
+        CommandLine ctl = group(
+                "e3fx " + commandName, "Keys and members from the command line, as etcdctl does it with the v3 API.");
+        ctl.getCommandSpec()
+                .usageMessage()
+                .footer(
+                        "",
+                        "Examples:",
+                        "  e3fx etcdctl put greeting Hello",
+                        "  e3fx etcdctl get --prefix greet -w json",
+                        "  e3fx etcdctl endpoint health --cluster");
         V3Flag.GLOBAL.forEach(flag -> ctl.getCommandSpec().addOption(flag.spec(false)));
         add(
                 ctl,
@@ -226,7 +237,9 @@ public final class CtlV3 {
                 V3Flag.PREFIX,
                 V3Flag.FROM_KEY);
         add(ctl, "version", "", "Print the version.", this::version);
-        ctl.addSubcommand(new CommandLine.HelpCommand());
+        CommandLine help = new CommandLine(new CommandLine.HelpCommand());
+        help.getCommandSpec().usageMessage().description("Show the help of a command.");
+        ctl.addSubcommand(help);
         configure(ctl);
         return ctl;
     }

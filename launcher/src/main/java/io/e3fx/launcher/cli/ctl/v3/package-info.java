@@ -1,5 +1,5 @@
 /**
- * {@code e3fx ctl} with {@code ETCDCTL_API=3}: the commands that people type, in the forms of etcdctl for the v3 API. {@link
+ * {@code e3fx etcdctl}: the commands that people type, in the forms of etcdctl for the v3 API. {@link
  * io.e3fx.launcher.cli.ctl.v3.CtlV3} is the door; there is one class for each family of commands, and one table of flags.
  */
 @NullMarked

@@ -1,0 +1,80 @@
+package io.e3fx.launcher.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster on free ports, in a temporary home of its own. Closing it stops the members and deletes the home, also when
+ * the thread is interrupted. Confined to one thread.
+ */
+public final class TemporaryCluster implements AutoCloseable {
+
+    /** How long members that are ready wait for the others. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    private final ClusterHome home;
+    private @Nullable PortReservation ports;
+    private @Nullable LocalCluster cluster;
+
+    /** Creates the home in the system's temporary directory. */
+    public TemporaryCluster() throws IOException {
+        home = new ClusterHome(Files.createTempDirectory("e3fx-run-"));
+    }
+
+    /** The home, in which this is the default cluster. */
+    public ClusterHome home() {
+        return home;
+    }
+
+    /**
+     * Bootstraps the cluster, once, and returns when all members are ready.
+     *
+     * @param spec its base port is ignored
+     * @throws ClusterException when a member does not start
+     */
+    public ClusterLayout start(ClusterSpec spec, NodeRuntime runtime) throws ClusterException, InterruptedException {
+        PortReservation reserved = PortReservation.take();
+        ports = reserved;
+        LocalCluster opened = LocalCluster.open(
+                home.folder(ClusterHome.DEFAULT_CLUSTER),
+                new ClusterSpec(spec.members(), OptionalInt.of(reserved.basePort()), Optional.empty(), spec.from()),
+                runtime,
+                _ -> {});
+        cluster = opened;
+        opened.start();
+        try {
+            opened.awaitReady(START_TIMEOUT);
+        } catch (ClusterException e) {
+            // Its message refers to logs that are about to be deleted.
+            requireReady(opened);
+            throw e;
+        }
+        requireReady(opened);
+        return opened.layout();
+    }
+
+    private static void requireReady(LocalCluster cluster) throws ClusterException {
+        for (MemberLayout member : cluster.layout().members()) {
+            if (cluster.status(member.name()) instanceof NodeStatus.Failed failed) {
+                throw new ClusterException(failed.sentence(member.name()));
+            }
+        }
+        if (!cluster.all().stream().allMatch(NodeProcess::isServing)) {
+            throw new ClusterException("not all members became ready");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (PortReservation _ = ports) {
+            if (cluster != null) {
+                cluster.stopAndClose();
+            }
+            KnownCluster.delete(home.root());
+        }
+    }
+}

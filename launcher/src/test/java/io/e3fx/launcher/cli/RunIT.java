@@ -1,0 +1,179 @@
+package io.e3fx.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.cluster.ClusterFixture;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code e3fx run} in a process of its own, and the other commands on its cluster. */
+@Timeout(300)
+@DisabledOnOs(OS.WINDOWS)
+class RunIT {
+
+    /** Prints its variables, then exits with the status that it reads. */
+    private static final String SCRIPT = "env | grep -E '^(E3FX|ETCDCTL)_'; echo; read status; exit $status";
+
+    private final List<Process> started = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private Path temporary;
+
+    @BeforeEach
+    void createTemporaryDirectory() throws IOException {
+        temporary = Files.createDirectory(folder.resolve("tmp"));
+    }
+
+    @AfterEach
+    void stop() {
+        for (Process process : started) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void concurrentRunsHaveSeparateClustersAndReturnTheirCommandsStatus() throws Exception {
+        Process one = start("-m", "1", "--", "sh", "-c", SCRIPT);
+        Process three = start("sh", "-c", SCRIPT);
+        Map<String, String> first = variables(one);
+        Map<String, String> second = variables(three);
+        List<ProcessHandle> children = three.descendants().toList();
+
+        assertThat(second).containsEntry("ETCDCTL_API", "3");
+        assertThat(run(second, "etcdctl member list").out()).hasLineCount(3);
+        assertThat(run(first, "etcdctl put a b").out()).isEqualTo("OK\n");
+        assertThat(run(second, "etcdctl get a")).isEqualTo(new CommandRun(0, "", ""));
+        assertThat(run(first, "env -s sh").out()).contains("export ETCDCTL_API=2\n");
+        assertThat(run(first, "env -s sh --api 3").out()).contains("export ETCDCTL_API=3\n");
+
+        assertThat(finish(one, 0)).isZero();
+        assertThat(finish(three, 42)).isEqualTo(42);
+        assertNothingIsLeft(children);
+    }
+
+    @Test
+    void startsFromAFileAndCtlHintsAtItsV3Keys() throws Exception {
+        Path file = folder.resolve("saved.e3fx");
+        Process source = start("-m", "1", "--", "sh", "-c", SCRIPT);
+        Map<String, String> variables = variables(source);
+        assertThat(run(variables, "etcdctl put dir/a b").status()).isZero();
+        assertThat(CommandRun.of(variables, "save", file.toString()).status()).isZero();
+        assertThat(finish(source, 0)).isZero();
+
+        Process copy = start("-m", "1", "--from", file.toString(), "--", "sh", "-c", SCRIPT);
+        variables = variables(copy);
+        variables.remove("ETCDCTL_API");
+
+        assertThat(run(variables, "etcdctl get dir/a").out()).isEqualTo("dir/a\nb\n");
+        String ctl = "ctl --timeout 30s --total-timeout 30s ";
+        for (String command : List.of("get dir/a", "get /dir/a", "rm dir/a", "update dir/a c", "ls dir/a")) {
+            CommandRun missing = run(variables, ctl + command);
+            assertThat(missing.status()).isEqualTo(4);
+            assertThat(missing.out()).isEmpty();
+            assertThat(missing.err()).startsWith("Error:  100: ").contains("\nHint: 'dir/a' exists as a v3 key");
+        }
+        assertThat(run(variables, ctl + "get other").err()).hasLineCount(1);
+        assertThat(finish(copy, 0)).isZero();
+    }
+
+    @Test
+    void aSignalEndsTheCommandItsChildrenAndTheCluster() throws Exception {
+        Process run = start("-m", "1", "--", "sh", "-c", "tail -f /dev/null & " + SCRIPT);
+        var _ = variables(run);
+        List<ProcessHandle> children = run.descendants().toList();
+
+        run.toHandle().destroy();
+
+        assertThat(run.waitFor()).isEqualTo(143);
+        assertNothingIsLeft(children);
+    }
+
+    @Test
+    void aSignalDuringTheStartLeavesNothing() throws Exception {
+        Process run = start("-m", "1", "--", "sh", "-c", SCRIPT);
+        ClusterFixture.await(
+                "a member is started",
+                ClusterFixture.PATIENCE,
+                () -> run.children().count() > 0);
+        List<ProcessHandle> children = run.descendants().toList();
+
+        run.toHandle().destroy();
+
+        assertThat(run.waitFor()).isEqualTo(143);
+        assertNothingIsLeft(children);
+    }
+
+    @Test
+    void failuresHaveTheirOwnStatus() throws Exception {
+        String missing = folder.resolve("missing").toString();
+
+        assertThat(start("-m", "1", "--", missing).waitFor()).isEqualTo(127);
+        assertThat(start("--from", missing, "--", "true").waitFor()).isEqualTo(125);
+        assertThat(CommandRun.of(folder, "run", "-m", "2", "--", "true").status())
+                .isEqualTo(2);
+        assertThat(CommandRun.of(folder, "run").status()).isEqualTo(2);
+        assertNothingIsLeft(List.of());
+    }
+
+    private Process start(String... arguments) throws IOException {
+        ProcessBuilder builder =
+                CommandProcess.builder(folder.resolve("home"), "run").redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.command().add(1, "-Djava.io.tmpdir=" + temporary);
+        builder.command().addAll(List.of(arguments));
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    /** What {@link #SCRIPT} prints, and timeouts for a busy machine. */
+    private static Map<String, String> variables(Process run) throws IOException {
+        Map<String, String> variables =
+                new HashMap<>(Map.of("ETCDCTL_COMMAND_TIMEOUT", "30s", "ETCDCTL_DIAL_TIMEOUT", "30s"));
+        BufferedReader out = run.inputReader(StandardCharsets.UTF_8);
+        for (String line = out.readLine(); line != null && !line.isEmpty(); line = out.readLine()) {
+            String[] nameAndValue = line.split("=", 2);
+            variables.put(nameAndValue[0], nameAndValue[1]);
+        }
+        assertThat(variables).containsKeys("ETCDCTL_ENDPOINTS", "E3FX_HOME");
+        return variables;
+    }
+
+    private static int finish(Process run, int status) throws IOException, InterruptedException {
+        run.getOutputStream().write((status + "\n").getBytes(StandardCharsets.UTF_8));
+        run.getOutputStream().close();
+        return run.waitFor();
+    }
+
+    private static CommandRun run(Map<String, String> variables, String line) {
+        return CommandRun.of(variables, line.split(" "));
+    }
+
+    private void assertNothingIsLeft(List<ProcessHandle> children) throws Exception {
+        assertThat(temporary).isEmptyDirectory();
+        assertThat(folder.resolve("home")).doesNotExist();
+        // An orphan that has exited but was not reaped counts as alive, and has no command.
+        ClusterFixture.await(
+                "all processes have exited",
+                ClusterFixture.PATIENCE,
+                () -> children.stream()
+                        .noneMatch(child ->
+                                child.isAlive() && child.info().command().isPresent()));
+    }
+}

@@ -69,14 +69,17 @@ final class ExportSource implements SelectionReader.Sink, AutoCloseable {
         progress.accept(++count);
     }
 
-    /** Sorts the keys of a directory together, before those of its subdirectories. */
+    /** Inverted bytes sort siblings in reverse, and still sort a directory before its subdirectories. */
     private Bytes order(Key key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
             selected++;
         }
         byte[] prefix = key.parent().prefix().toArray();
         ByteBuffer order = ByteBuffer.allocate(Integer.BYTES + prefix.length).putInt(selected);
-        return Bytes.of(order.put(prefix).array());
+        for (byte b : prefix) {
+            order.put((byte) ~b);
+        }
+        return Bytes.of(order.array());
     }
 
     @Override

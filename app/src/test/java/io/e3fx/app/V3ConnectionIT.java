@@ -242,7 +242,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aMissingPasswordStopsTheRequests() throws Exception {
+    void requestsThatRequireALoginAreNotRepeated() throws Exception {
         start();
         addUser("u");
         etcdctl("auth enable");
@@ -255,7 +255,8 @@ class V3ConnectionIT {
         requests.clear();
         views.take();
         views.take();
-        assertThat(requests).isEmpty();
+        // etcd 3.4 serves MemberList and Status without a login, so there the members are still polled.
+        assertThat(requests).noneMatch(sent -> sent.problem().isPresent());
     }
 
     /** Watches {@code /a} from revision 2 on, with no other way to the member. */

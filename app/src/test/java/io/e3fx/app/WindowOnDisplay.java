@@ -88,7 +88,7 @@ class WindowOnDisplay {
 
     @Test
     void aKeyIsDraggedOntoADirectoryMovedThereAndTakenBack() throws Exception {
-        drag(driver.label("key"), driver.label("to"));
+        drag(driver.label("key"), driver.label("/to"));
         driver.await("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.await("and only there", () -> read("/from/key").contains("\"errorCode\":100"));
         driver.click("#toast-action");
@@ -98,7 +98,7 @@ class WindowOnDisplay {
     @Test
     void aKeyThatIsDraggedWithControlHeldIsCopied() throws Exception {
         driver.robot().press(KeyCode.CONTROL);
-        drag(driver.label("key"), driver.label("to"));
+        drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
         driver.await("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.await("it is told", () -> driver.isUsable("#toast-action"));
@@ -110,7 +110,7 @@ class WindowOnDisplay {
         Path file = Files.writeString(home.resolve("motd.txt"), "be kind");
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
-        drag(source, driver.label("to"));
+        drag(source, driver.label("/to"));
         driver.await("it is a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }
 

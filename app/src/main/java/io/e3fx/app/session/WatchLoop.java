@@ -240,6 +240,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     private void tell(Event event) {
+        cluster.committed(event.node().modRevision());
         nextIndex = event.node().modRevision() + 1;
         sink.accept(new WatchUpdate.Changed(event));
     }

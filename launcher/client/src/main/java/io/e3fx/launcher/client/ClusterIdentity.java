@@ -54,6 +54,11 @@ public final class ClusterIdentity {
         return newestIndex;
     }
 
+    /** Notes the index of a watch event, which may be newer than that of every response so far. */
+    public synchronized void committed(long index) {
+        newestIndex = Math.max(newestIndex, index);
+    }
+
     /** A directory that the user may read. */
     public String directory() {
         return directory;

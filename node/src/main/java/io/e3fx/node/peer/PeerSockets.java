@@ -7,6 +7,7 @@ import io.e3fx.node.tls.TlsCredentials;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -79,10 +80,10 @@ final class PeerSockets {
      * @throws IOException when that did not work in time
      */
     PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
-        SocketChannel channel = SocketChannel.open();
+        // Not a channel: an interrupt of any caller that is writing would close it for all.
+        Socket plain = new Socket(Proxy.NO_PROXY);
         try {
-            prepare(channel);
-            Socket plain = channel.socket();
+            prepare(plain);
             plain.connect(address, (int) PATIENCE.toMillis());
             plain.setSoTimeout((int) PATIENCE.toMillis());
             Socket socket = tls.isPresent() ? connecting(tls.get(), plain, url) : plain;
@@ -93,9 +94,9 @@ final class PeerSockets {
                             .array());
             expectGreeting(new DataInputStream(socket.getInputStream()));
             plain.setSoTimeout(0);
-            return new PeerConnection(socket, channel, mostBytes);
+            return new PeerConnection(socket, plain, mostBytes);
         } catch (IOException | RuntimeException e) {
-            channel.close();
+            plain.close();
             throw e;
         }
     }
@@ -106,8 +107,8 @@ final class PeerSockets {
      * @throws IOException when the caller may not come in, or took too long
      */
     Guest accept(SocketChannel channel) throws IOException {
-        prepare(channel);
         Socket plain = channel.socket();
+        prepare(plain);
         plain.setSoTimeout((int) PATIENCE.toMillis());
         Socket socket = tls.isPresent() ? serving(tls.get(), plain) : plain;
         DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -125,10 +126,10 @@ final class PeerSockets {
                 caller == NOBODY ? Optional.empty() : Optional.of(new MemberId(caller)));
     }
 
-    private static void prepare(SocketChannel channel) throws IOException {
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        channel.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);
+    private static void prepare(Socket socket) throws IOException {
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        socket.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);
     }
 
     private static void expectGreeting(DataInputStream in) throws IOException {

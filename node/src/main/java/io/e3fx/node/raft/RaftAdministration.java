@@ -97,7 +97,8 @@ final class RaftAdministration implements Administration {
         long deadline = System.nanoTime() + parts.timing().request().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();
         var _ = askLeader(member).whenComplete((done, failure) -> {
-            if (failure == null) {
+            // Without a response the transfer may have happened anyway.
+            if (failure == null || failure.getCause() instanceof TimeoutException) {
                 awaitLeader(member, deadline, result);
             } else {
                 result.completeExceptionally(failure);

@@ -100,6 +100,23 @@ final class PeerLinkTest {
         }
     }
 
+    /** Ratis interrupts the threads that request votes as soon as it has a majority. */
+    @Test
+    void anInterruptedCallerDoesNotBreakTheConnection() throws Exception {
+        try (PeerServer _ = serve()) {
+            link = network.link(MEMBER);
+            assertEchoes();
+            CompletableFuture<byte[]> pending = link.call(NEVER, new byte[0]);
+
+            Thread.currentThread().interrupt();
+            CompletableFuture<byte[]> echo = link.call(ECHO, new byte[1]);
+            assertThat(Thread.interrupted()).isTrue();
+
+            assertThat(echo.get(10, TimeUnit.SECONDS)).hasSize(1);
+            assertThat(pending).isNotDone();
+        }
+    }
+
     @Test
     void aRefusalSaysWhy() throws Exception {
         try (PeerServer _ = serve()) {

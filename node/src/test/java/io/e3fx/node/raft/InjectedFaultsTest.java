@@ -138,6 +138,19 @@ final class InjectedFaultsTest {
         }
     }
 
+    @Test
+    void aTransferWithoutAResponseIsResolvedByWhoLeads() throws Exception {
+        MemberId leader = cluster.leader();
+        MemberId asked = cluster.follower();
+        // The request is lost. The next call after the healing breaks the connection, so that its outcome is unknown.
+        begin(asked, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
+        CompletableFuture<Leadership> transfer =
+                cluster.member(asked).administration().makeLeader(leader);
+        cluster.faults.get(asked).heal();
+
+        assertThat(transfer.get(30, TimeUnit.SECONDS).leader()).contains(leader);
+    }
+
     private boolean othersFollowAnother(MemberId old) {
         return cluster.ids().stream()
                 .filter(id -> !id.equals(old))

@@ -38,7 +38,6 @@ import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
 import io.e3fx.node.storage.SecretFile;
 import io.e3fx.node.tls.PeerTls;
-import io.e3fx.node.tls.ServerTls;
 import io.e3fx.node.tls.TlsSettings;
 import java.io.IOException;
 import java.net.BindException;
@@ -52,7 +51,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,12 +99,13 @@ final class Node implements AutoCloseable {
             case REFUSED -> Optional.empty();
         };
         Instant startedAt = clock.instant();
-        Optional<ServerTls> clientTls = clientTls(config);
+        ClientListeners listeners = new ClientListeners(config);
+        ApiSettings apiSettings = listeners.forClients();
         Optional<PeerTls> peerTls = peerTls(config);
         PeerQuestions questions = new PeerQuestions(peerTls);
         checkFree(addresses(config.urls().listenPeer()));
         checkFree(addresses(config.urls().listenClient()));
-        checkFree(addresses(config.urls().listenMetrics()));
+        checkFree(addresses(config.urls().listenClientHttp()));
 
         DataFolder folder = closedLast(DataFolder.open(
                 config.storage().dataDir(),
@@ -158,7 +157,7 @@ final class Node implements AutoCloseable {
         MetricsApi metrics = new MetricsApi(member, hub::watchers);
         List<Api> apis =
                 List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
-        ApiSettings apiSettings = apiSettings(config, listeners(config.urls().listenClient(), clientTls));
+
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         closedLast(new ApiServer(
@@ -168,7 +167,7 @@ final class Node implements AutoCloseable {
                         apis,
                         rpcs(member, consensus, feed, config, maxRequestBytes)))
                 .start();
-        serveMetrics(apiSettings(config, listeners(config.urls().listenMetrics(), clientTls)), stats, metrics);
+        listeners.serveMetrics(stats.metrics(), metrics.forMetricsListeners()).forEach(opened::push);
 
         Command.Publish publication = new Command.Publish(
                 identity.memberId(),
@@ -186,14 +185,6 @@ final class Node implements AutoCloseable {
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, v3);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
-    }
-
-    private void serveMetrics(ApiSettings settings, MemberCounters stats, MetricsApi metrics) throws IOException {
-        if (!settings.listeners().isEmpty()) {
-            List<Api> apis = List.of(metrics.forMetricsListeners());
-            closedLast(new ApiServer(settings, ApiLimits.DEFAULT, stats.metrics(), apis, Rpcs.NONE))
-                    .start("metrics");
-        }
     }
 
     private static int maxRequestBytes(long configuredBytes, Heap heap) {
@@ -259,15 +250,6 @@ final class Node implements AutoCloseable {
                 heap);
     }
 
-    private static ApiSettings apiSettings(NodeConfig config, List<ApiSettings.Listener> listeners) {
-        return new ApiSettings(
-                listeners,
-                ConfiguredIdentity.memberUrls(config.urls().advertiseClient()),
-                new ApiSettings.Access(
-                        Set.copyOf(config.access().cors()),
-                        Set.copyOf(config.access().hostWhitelist())));
-    }
-
     private static V2Api.Offer offer(NodeConfig config) {
         return switch (config.access().v2Api()) {
             case SERVED -> V2Api.Offer.SERVED;
@@ -329,21 +311,9 @@ final class Node implements AutoCloseable {
         return files.isPresent() ? Optional.of(PeerTls.open(files.get())) : Optional.empty();
     }
 
-    private static Optional<ServerTls> clientTls(NodeConfig config) throws IOException {
-        Optional<TlsSettings> files = config.access().clientTls();
-        return files.isPresent() ? Optional.of(ServerTls.open(files.get())) : Optional.empty();
-    }
-
-    private static List<ApiSettings.Listener> listeners(List<NodeUrl> urls, Optional<ServerTls> tls) {
-        return urls.stream()
-                .map(url -> new ApiSettings.Listener(
-                        new InetSocketAddress(url.host(), url.port()),
-                        tls.filter(_ -> url.scheme() == NodeUrl.Scheme.HTTPS)))
-                .toList();
-    }
-
     private static List<InetSocketAddress> addresses(List<NodeUrl> urls) {
         return urls.stream()
+                .filter(url -> !url.scheme().isSocket())
                 .map(url -> new InetSocketAddress(url.host(), url.port()))
                 .toList();
     }

@@ -18,18 +18,21 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final Pattern LOCATION = Pattern.compile("//([^/?#]*)([^?#]*)(.*)");
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]*):([0-9]{1,5})");
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
+    private static final Pattern SOCKET = Pattern.compile("(?i)unixs?://[^?#]+");
     private static final int MAX_PORT = 65535;
 
     /**
-     * Takes a URL that has no {@link #problem}.
+     * Takes a URL that has no {@link #problem}, or the client URL of a Unix domain socket with any path.
      *
      * @throws IllegalArgumentException when it has one; the message is that problem
      */
     public MemberUrl {
         text = text.strip();
-        problem(text).ifPresent(problem -> {
-            throw new IllegalArgumentException(problem);
-        });
+        if (!SOCKET.matcher(text).matches()) {
+            problem(text).ifPresent(problem -> {
+                throw new IllegalArgumentException(problem);
+            });
+        }
         int colon = text.indexOf(':');
         text = text.substring(0, colon).toLowerCase(Locale.ROOT) + text.substring(colon);
     }
@@ -61,6 +64,11 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static boolean isAddress(String authority) {
         Matcher address = ADDRESS.matcher(authority);
         return address.matches() && Integer.parseInt(address.group(2)) <= MAX_PORT;
+    }
+
+    /** {@return whether it names a Unix domain socket, which need not have a host and a port} */
+    public boolean isSocket() {
+        return text.startsWith("unix");
     }
 
     /** {@return the host: a name, or an IP literal without brackets} */

@@ -8,7 +8,6 @@ import io.e3fx.node.config.NodeConfig.StandardInput;
 import io.e3fx.node.config.NodeConfig.Storage;
 import io.e3fx.node.config.NodeConfig.Urls;
 import io.e3fx.node.config.NodeConfig.V2Api;
-import io.e3fx.node.config.NodeUrl.Scheme;
 import java.net.InetAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -40,7 +39,8 @@ final class ConfigAssembly {
                 settings.value(Flags.HOST_WHITELIST),
                 TlsAssembly.client(
                         settings,
-                        Stream.concat(urls.listenClient().stream(), urls.listenMetrics().stream())
+                        Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
+                                .flatMap(List::stream)
                                 .toList()),
                 TlsAssembly.peer(settings, urls.listenPeer()),
                 settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
@@ -65,12 +65,12 @@ final class ConfigAssembly {
     private static Urls urls(FlagValues settings) throws ConfigException {
         var urls = new Urls(
                 urlsToListenOn(withoutSockets(settings, Flags.LISTEN_PEER_URLS)),
-                urlsToListenOn(withoutSockets(settings, Flags.LISTEN_CLIENT_URLS)),
-                urlsToAdvertise(settings, Flags.INITIAL_ADVERTISE_PEER_URLS),
-                urlsToAdvertise(settings, Flags.ADVERTISE_CLIENT_URLS),
-                settings.value(Flags.LISTEN_METRICS_URLS).stream()
-                        .filter(url -> servesMetrics(settings, url))
-                        .toList());
+                urlsToListenOn(settings.urls(Flags.LISTEN_CLIENT_URLS)),
+                urlsToAdvertise(
+                        Flags.INITIAL_ADVERTISE_PEER_URLS, withoutSockets(settings, Flags.INITIAL_ADVERTISE_PEER_URLS)),
+                urlsToAdvertise(Flags.ADVERTISE_CLIENT_URLS, settings.urls(Flags.ADVERTISE_CLIENT_URLS)),
+                usable(settings, Flags.LISTEN_CLIENT_HTTP_URLS),
+                usable(settings, Flags.LISTEN_METRICS_URLS));
         if (urls.listenPeer().stream().map(NodeUrl::scheme).distinct().count() > 1) {
             throw ConfigException.invalid("--listen-peer-urls=%s must be all http or all https."
                     .formatted(FlagTexts.list(urls.listenPeer())));
@@ -78,23 +78,37 @@ final class ConfigAssembly {
         return urls;
     }
 
-    /** An unusable metrics URL does not prevent a start, because earlier releases accept any. */
+    /** An unusable additional URL does not prevent a start, because earlier releases ignore these settings. */
     static List<String> warnings(FlagValues settings) {
-        return settings.value(Flags.LISTEN_METRICS_URLS).stream()
-                .filter(url -> !servesMetrics(settings, url))
-                .map(url -> "--listen-metrics-urls: " + url + " is ignored; use localhost or an IP address,"
-                        + " with http, or with https, --cert-file and --key-file.")
+        return Stream.of(Flags.LISTEN_CLIENT_HTTP_URLS, Flags.LISTEN_METRICS_URLS)
+                .flatMap(flag -> settings.value(flag).stream()
+                        .flatMap(url -> problem(settings, url).stream()
+                                .map(problem -> "--%s: %s is ignored; %s.".formatted(flag.name(), url, problem))))
                 .toList();
     }
 
-    private static boolean servesMetrics(FlagValues settings, NodeUrl url) {
+    private static List<NodeUrl> usable(FlagValues settings, Flag<List<NodeUrl>> flag) {
+        return settings.value(flag).stream()
+                .filter(url -> problem(settings, url).isEmpty())
+                .toList();
+    }
+
+    private static Optional<String> problem(FlagValues settings, NodeUrl url) {
+        if (!isBindable(url)) {
+            return Optional.of("use localhost or an IP address");
+        }
+        if (settings.urls(Flags.LISTEN_CLIENT_URLS).contains(url)) {
+            return Optional.of("--listen-client-urls has it already");
+        }
         boolean hasCertificate =
                 !isEmpty(settings.value(TlsFlags.CERT_FILE)) && !isEmpty(settings.value(TlsFlags.KEY_FILE));
-        return (url.scheme() == Scheme.HTTP || (url.scheme() == Scheme.HTTPS && hasCertificate)) && isBindable(url);
+        return url.scheme().isSecure() && !hasCertificate
+                ? Optional.of("TLS needs --cert-file and --key-file")
+                : Optional.empty();
     }
 
     private static boolean isBindable(NodeUrl url) {
-        return url.host().equals("localhost") || isIpLiteral(url.host());
+        return url.scheme().isSocket() || url.host().equals("localhost") || isIpLiteral(url.host());
     }
 
     private static List<NodeUrl> urlsToListenOn(List<NodeUrl> urls) throws ConfigException {
@@ -106,8 +120,7 @@ final class ConfigAssembly {
         return urls;
     }
 
-    private static List<NodeUrl> urlsToAdvertise(FlagValues settings, Flag<List<NodeUrl>> flag) throws ConfigException {
-        List<NodeUrl> urls = withoutSockets(settings, flag);
+    private static List<NodeUrl> urlsToAdvertise(Flag<List<NodeUrl>> flag, List<NodeUrl> urls) throws ConfigException {
         for (NodeUrl url : urls) {
             if (url.host().isEmpty()) {
                 throw ConfigException.invalid("--%s \"%s\" must be \"host:port\" (unexpected empty host (%s))."
@@ -120,12 +133,12 @@ final class ConfigAssembly {
     private static List<NodeUrl> withoutSockets(FlagValues settings, Flag<List<NodeUrl>> flag) throws ConfigException {
         List<NodeUrl> urls = settings.urls(flag);
         for (NodeUrl url : urls) {
-            if (url.scheme() == Scheme.UNIX || url.scheme() == Scheme.UNIXS) {
+            if (url.scheme().isSocket()) {
                 throw ConfigException.invalid("--"
                         + flag.name()
                         + " has "
                         + url
-                        + ", but local sockets are not supported, use an http or https URL.");
+                        + ", but local sockets are not supported between members, use an http or https URL.");
             }
         }
         return urls;

@@ -26,6 +26,11 @@ interface FlagType<T> {
      */
     T parse(String text) throws InvalidValueException;
 
+    /** Whether an invalid value is ignored with a warning instead of preventing the start. */
+    default boolean isLenient() {
+        return false;
+    }
+
     /** How a value is written. */
     default Form form() {
         return Form.ONE;

@@ -110,20 +110,22 @@ final class FlagTypes {
         };
     }
 
+    /** The same type for a flag that earlier releases accept with any value: their start lines must still start. */
+    static <T> FlagType<T> lenient(FlagType<T> type) {
+        return new Described<>(type, type.form(), true);
+    }
+
     private FlagTypes() {}
 
     private static <T> FlagType<T> written(Form form, FlagType<T> type) {
-        return new FlagType<>() {
-            @Override
-            public T parse(String text) throws InvalidValueException {
-                return type.parse(text);
-            }
+        return new Described<>(type, form, false);
+    }
 
-            @Override
-            public Form form() {
-                return form;
-            }
-        };
+    private record Described<T>(FlagType<T> type, Form form, boolean isLenient) implements FlagType<T> {
+        @Override
+        public T parse(String text) throws InvalidValueException {
+            return type.parse(text);
+        }
     }
 
     private static long number(String text, String form) throws InvalidValueException {

@@ -5,25 +5,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The given settings, flag by flag, from any source. Immutable; it has only texts that their flag's type accepts. */
 final class FlagValues {
     private final Map<Flag<?>, String> given;
 
-    private FlagValues(Map<Flag<?>, String> given) {
+    private final List<String> warnings;
+
+    private FlagValues(Map<Flag<?>, String> given, List<String> warnings) {
         this.given = given;
+        this.warnings = warnings;
     }
 
     static FlagValues none() {
-        return new FlagValues(Map.of());
+        return new FlagValues(Map.of(), List.of());
     }
 
     /** These settings and one more, which replaces an earlier one of the same flag. */
     FlagValues plus(Flag<?> flag, String text) throws InvalidValueException {
-        flag.type().parse(text);
+        try {
+            flag.type().parse(text);
+        } catch (InvalidValueException e) {
+            if (!flag.type().isLenient()) {
+                throw e;
+            }
+            String warning = "--%s=%s is ignored: %s."
+                    .formatted(flag.name(), FlagTexts.quote(text), FlagTexts.onOneLine(String.valueOf(e.getMessage())));
+            return new FlagValues(
+                    given, Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+        }
         var more = new LinkedHashMap<>(given);
         more.put(flag, text);
-        return new FlagValues(Collections.unmodifiableMap(more));
+        return new FlagValues(Collections.unmodifiableMap(more), warnings);
+    }
+
+    /** One sentence for each invalid value that was ignored. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /** The flags that were given, in their order. */

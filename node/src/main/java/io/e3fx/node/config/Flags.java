@@ -47,7 +47,17 @@ final class Flags {
             MEMBER,
             "URLs to listen on for other members.");
     static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = used(
-            "listen-client-urls", FlagTypes.URLS, "http://localhost:2379", MEMBER, "URLs to listen on for clients.");
+            "listen-client-urls",
+            FlagTypes.URLS,
+            "http://localhost:2379",
+            MEMBER,
+            "URLs to listen on for clients: http, https, or a socket as unix://PATH or unixs://PATH.");
+    static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = used(
+            "listen-client-http-urls",
+            FlagTypes.lenient(FlagTypes.URLS),
+            "",
+            MEMBER,
+            "Additional URLs that serve clients over HTTP/1.1 only: everything but gRPC.");
     static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = used(
             "listen-metrics-urls",
             FlagTypes.URLS,
@@ -165,6 +175,7 @@ final class Flags {
                             ELECTION_TIMEOUT,
                             LISTEN_PEER_URLS,
                             LISTEN_CLIENT_URLS,
+                            LISTEN_CLIENT_HTTP_URLS,
                             LISTEN_METRICS_URLS,
                             INITIAL_ADVERTISE_PEER_URLS,
                             ADVERTISE_CLIENT_URLS,

@@ -50,6 +50,7 @@ public sealed interface Invocation {
         }
         LoadedSettings loaded = read(commandLine, new Environment(environment));
         var warnings = new ArrayList<>(loaded.warnings());
+        warnings.addAll(loaded.settings().warnings());
         warnings.addAll(withoutEffect(loaded.settings()));
         warnings.addAll(TlsAssembly.warnings(loaded.settings()));
         warnings.addAll(V3Flags.warnings(loaded.settings()));
@@ -84,7 +85,11 @@ public sealed interface Invocation {
                 case WithoutEffect treatment ->
                     warnings.add("--" + flag.name() + " has no effect: " + treatment.reason() + ".");
                 case OfAnotherVersion _ ->
-                    warnings.add("--" + flag.name() + " has no effect: it belongs to another version of etcd.");
+                    warnings.add("--" + flag.name()
+                            + " has no effect: it configures a part of etcd that this member lacks.");
+                case Refused _
+                when flag.equals(OtherFlags.DISCOVERY_ENDPOINTS) && !settings.isDefault(Flags.INITIAL_CLUSTER) ->
+                    warnings.add("--" + flag.name() + " has no effect: --initial-cluster names the members.");
                 case Refused treatment -> {
                     if (!settings.isDefault(flag)) {
                         throw ConfigException.invalid(

@@ -26,13 +26,15 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param listenClient where clients connect
      * @param advertisePeer the URLs that this member tells other members
      * @param advertiseClient the URLs that it tells clients
-     * @param listenMetrics where only metrics and health checks are served; the only list that may be empty
+     * @param listenClientHttp where clients connect that do not use gRPC; may be empty
+     * @param listenMetrics where only metrics and health checks are served; may be empty
      */
     public record Urls(
             List<NodeUrl> listenPeer,
             List<NodeUrl> listenClient,
             List<NodeUrl> advertisePeer,
             List<NodeUrl> advertiseClient,
+            List<NodeUrl> listenClientHttp,
             List<NodeUrl> listenMetrics) {
         /** Keeps copies of the lists. */
         public Urls {
@@ -40,6 +42,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             listenClient = List.copyOf(listenClient);
             advertisePeer = List.copyOf(advertisePeer);
             advertiseClient = List.copyOf(advertiseClient);
+            listenClientHttp = List.copyOf(listenClientHttp);
             listenMetrics = List.copyOf(listenMetrics);
         }
     }

@@ -1,5 +1,8 @@
 package io.e3fx.node.config;
 
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * java.net.URI}, which has no host for names with an underscore, as container networks have them. Ordered by {@link #text()}.
  *
  * @param scheme the scheme
- * @param host a name or an IP literal without brackets, in the case it was given; may be empty
- * @param port 0 to 65535
+ * @param host a name or an IP literal without brackets, in the case it was given; may be empty. Without a port, a socket's path
+ * @param port 0 to 65535, or -1 for a socket whose path does not have the form host:port
  */
 public record NodeUrl(Scheme scheme, String host, int port) implements Comparable<NodeUrl> {
 
@@ -26,6 +29,16 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
         /** TLS over a local socket. */
         UNIXS;
 
+        /** {@return whether the URL names a Unix domain socket} */
+        public boolean isSocket() {
+            return this == UNIX || this == UNIXS;
+        }
+
+        /** {@return whether connections use TLS} */
+        public boolean isSecure() {
+            return this == HTTPS || this == UNIXS;
+        }
+
         /** {@return the scheme as it is written} */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -39,6 +52,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]*");
     private static final Pattern PORT = Pattern.compile("0|[1-9][0-9]{0,4}");
     private static final int MAX_PORT = 65535;
+    private static final int NO_PORT = -1;
 
     /**
      * Refuses what can't be.
@@ -46,7 +60,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
      * @throws IllegalArgumentException when the port is outside 0 to 65535
      */
     public NodeUrl {
-        if (port < 0 || port > MAX_PORT) {
+        if (port < (scheme.isSocket() ? NO_PORT : 0) || port > MAX_PORT) {
             throw new IllegalArgumentException("no port: " + port);
         }
     }
@@ -70,6 +84,10 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
         Matcher location = LOCATION.matcher(url.group(2));
         if (!location.matches() || !location.group(3).isEmpty()) {
             throw notHostAndPort(text);
+        }
+        String path = location.group(1) + location.group(2);
+        if (scheme.isSocket() && !path.isEmpty() && (path.contains("/") || !path.contains(":"))) {
+            return new NodeUrl(scheme, path, NO_PORT);
         }
         NodeUrl result = address(scheme, location.group(1), text);
         if (!location.group(2).isEmpty()) {
@@ -121,7 +139,19 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
 
     /** {@return the URL as it was given, with a lower-case scheme} */
     public String text() {
-        return scheme.text() + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return scheme.text() + "://" + location();
+    }
+
+    /** {@return the address to listen on; as in etcd, a socket's path is all that follows the scheme} */
+    public SocketAddress address() {
+        return scheme.isSocket() ? UnixDomainSocketAddress.of(location()) : new InetSocketAddress(host, port);
+    }
+
+    private String location() {
+        if (port == NO_PORT) {
+            return host;
+        }
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     @Override

@@ -16,11 +16,6 @@ final class OtherFlags {
             new Refused("certificates are not made by this node, name some with --cert-file and --key-file");
     private static final Treatment PEER_AUTO_TLS =
             new Refused("certificates are not made by this node, name some with --peer-cert-file and --peer-key-file");
-    private static final Treatment CA_FILE =
-            new Refused("it is an old name, the authorities are named with --trusted-ca-file");
-    private static final Treatment PEER_CA_FILE =
-            new Refused("it is an old name, the authorities are named with --peer-trusted-ca-file");
-    private static final Treatment CLIENT_URLS = new Refused("this node serves all clients at --listen-client-urls");
     private static final Treatment PEER_ADDRESS =
             new WithoutEffect("the address of a member is not compared with its certificate");
     private static final Treatment DISCOVERY =
@@ -29,7 +24,7 @@ final class OtherFlags {
     private static final Treatment RECOVERY =
             new Refused("recovery from a lost quorum is not supported in this version");
     private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
-    private static final Treatment V2V3 = new Refused("keys of the v2 API are never kept in the v3 store");
+    private static final Treatment V2V3 = new WithoutEffect("keys of the v2 API are never kept in the v3 store");
 
     private static final Treatment V3 = new WithoutEffect("the v3 API works in its own way in this node");
     private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
@@ -46,17 +41,19 @@ final class OtherFlags {
     static final Flag<Boolean> PEER_SKIP_ADDRESS =
             new Flag<>("experimental-peer-skip-client-san-verification", FlagTypes.SWITCH, "false", PEER_ADDRESS);
 
+    private static final Treatment UNUSED_DISCOVERY = new WithoutEffect("this member does not use discovery");
+
+    /** Ignored if --initial-cluster names the members; otherwise each member would bootstrap a cluster of its own. */
+    static final Flag<String> DISCOVERY_ENDPOINTS = new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY);
+
     static final List<Flag<?>> ALL = List.of(
             new Flag<>("auto-tls", FlagTypes.SWITCH, "false", AUTO_TLS),
             new Flag<>("peer-auto-tls", FlagTypes.SWITCH, "false", PEER_AUTO_TLS),
             PEER_SKIP_ADDRESS,
-            new Flag<>("ca-file", FlagTypes.PATH, "", CA_FILE),
-            new Flag<>("peer-ca-file", FlagTypes.PATH, "", PEER_CA_FILE),
-            new Flag<>("listen-client-http-urls", FlagTypes.URLS, "", CLIENT_URLS),
-            new Flag<>("discovery-token", FlagTypes.TEXT, "", DISCOVERY),
-            new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY),
+            new Flag<>("discovery-token", FlagTypes.TEXT, "", UNUSED_DISCOVERY),
+            DISCOVERY_ENDPOINTS,
             new Flag<>("discovery", FlagTypes.TEXT, "", DISCOVERY),
-            new Flag<>("discovery-fallback", FlagTypes.oneOf("proxy", "exit"), "proxy", DISCOVERY),
+            new Flag<>("discovery-fallback", FlagTypes.oneOf("proxy", "exit"), "proxy", UNUSED_DISCOVERY),
             new Flag<>("discovery-proxy", FlagTypes.TEXT, "", DISCOVERY),
             new Flag<>("discovery-srv", FlagTypes.TEXT, "", DISCOVERY),
             new Flag<>("discovery-srv-name", FlagTypes.TEXT, "", DISCOVERY),

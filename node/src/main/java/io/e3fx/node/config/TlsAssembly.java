@@ -1,6 +1,5 @@
 package io.e3fx.node.config;
 
-import io.e3fx.node.config.NodeUrl.Scheme;
 import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the flags about TLS. It does not look whether the files exist. */
 final class TlsAssembly {
@@ -32,7 +32,7 @@ final class TlsAssembly {
         Certificates certificates = clientCertificates(settings);
         var clients = new Clients(
                 certificates,
-                given(settings.value(TlsFlags.TRUSTED_CA_FILE)),
+                clientCa(settings),
                 given(settings.value(TlsFlags.CLIENT_CRL_FILE)).filter(_ -> certificates != Certificates.NOT_ASKED),
                 hostnames.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostnames));
         return Optional.of(
@@ -54,7 +54,7 @@ final class TlsAssembly {
                         .formatted(secure.get().text().substring("https://".length())));
         var clients = new Clients(
                 peerCertificates(settings),
-                given(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE)),
+                peerCa(settings),
                 given(settings.value(TlsFlags.PEER_CRL_FILE)),
                 allowedPeer(settings));
         return Optional.of(
@@ -78,7 +78,10 @@ final class TlsAssembly {
         var warnings = new ArrayList<String>();
         warnings.addAll(ignored(
                 settings,
-                settings.urls(Flags.LISTEN_CLIENT_URLS),
+                Stream.concat(
+                                settings.urls(Flags.LISTEN_CLIENT_URLS).stream(),
+                                settings.value(Flags.LISTEN_CLIENT_HTTP_URLS).stream())
+                        .toList(),
                 new Port(
                         "client",
                         "key/cert files",
@@ -109,7 +112,7 @@ final class TlsAssembly {
     private static List<String> ignored(FlagValues settings, List<NodeUrl> listen, Port port) {
         var warnings = new ArrayList<String>();
         for (NodeUrl url : listen) {
-            if (url.scheme() != Scheme.HTTP) {
+            if (url.scheme().isSecure()) {
                 continue;
             }
             if (port.files().stream().anyMatch(file -> isGiven(settings.value(file)))) {
@@ -126,7 +129,7 @@ final class TlsAssembly {
     }
 
     private static Optional<NodeUrl> secure(List<NodeUrl> urls) {
-        return urls.stream().filter(url -> url.scheme() == Scheme.HTTPS).findFirst();
+        return urls.stream().filter(url -> url.scheme().isSecure()).findFirst();
     }
 
     private static void checkPair(Path certificate, Path key, String missing) throws ConfigException {
@@ -155,19 +158,24 @@ final class TlsAssembly {
     }
 
     private static Certificates clientCertificates(FlagValues settings) {
-        return settings.value(TlsFlags.CLIENT_CERT_AUTH)
-                ? Certificates.NAMES_USER
-                : ofAuthorities(settings.value(TlsFlags.TRUSTED_CA_FILE));
+        return settings.value(TlsFlags.CLIENT_CERT_AUTH) ? Certificates.NAMES_USER : ofAuthorities(clientCa(settings));
     }
 
     private static Certificates peerCertificates(FlagValues settings) {
-        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH)
-                ? Certificates.REQUIRED
-                : ofAuthorities(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE));
+        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH) ? Certificates.REQUIRED : ofAuthorities(peerCa(settings));
     }
 
-    private static Certificates ofAuthorities(Path authorities) {
-        return isGiven(authorities) ? Certificates.REQUIRED : Certificates.NOT_ASKED;
+    private static Optional<Path> clientCa(FlagValues settings) {
+        return given(settings.value(TlsFlags.TRUSTED_CA_FILE)).or(() -> given(settings.value(TlsFlags.CA_FILE)));
+    }
+
+    private static Optional<Path> peerCa(FlagValues settings) {
+        return given(settings.value(TlsFlags.PEER_TRUSTED_CA_FILE))
+                .or(() -> given(settings.value(TlsFlags.PEER_CA_FILE)));
+    }
+
+    private static Certificates ofAuthorities(Optional<Path> authorities) {
+        return authorities.isPresent() ? Certificates.REQUIRED : Certificates.NOT_ASKED;
     }
 
     private static boolean isGiven(Path path) {

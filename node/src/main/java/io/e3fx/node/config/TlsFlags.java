@@ -62,12 +62,21 @@ final class TlsFlags {
             new Used(
                     SECURITY, "Suites of TLS 1.2 that are offered, separated by commas; those of TLS 1.3 are always."));
 
-    static final Flag<String> MIN_VERSION =
-            version("tls-min-version", "TLS1.2", "The oldest TLS version for clients and peers: TLS1.2 or TLS1.3.");
-    static final Flag<String> MAX_VERSION = version(
+    static final Flag<String> MIN_VERSION = new Flag<>(
+            "tls-min-version",
+            FlagTypes.oneOf("", "TLS1.0", "TLS1.1", "TLS1.2", "TLS1.3"),
+            "TLS1.2",
+            new Used(
+                    SECURITY,
+                    "The oldest TLS version for clients and peers: TLS1.2 or TLS1.3; older ones mean TLS1.2."));
+    static final Flag<String> MAX_VERSION = new Flag<>(
             "tls-max-version",
+            FlagTypes.lenient(FlagTypes.oneOf("", "TLS1.2", "TLS1.3")),
             "",
-            "The newest TLS version for clients and peers: TLS1.2, or TLS1.3 (also when empty).");
+            new Used(SECURITY, "The newest TLS version for clients and peers: TLS1.2, or TLS1.3 (also when empty)."));
+    static final Flag<Path> CA_FILE = path("ca-file", "An old name of --trusted-ca-file, which takes precedence.");
+    static final Flag<Path> PEER_CA_FILE =
+            path("peer-ca-file", "An old name of --peer-trusted-ca-file, which takes precedence.");
 
     /** All of them, in the order of the help. */
     static final List<Flag<?>> ALL = List.of(
@@ -86,13 +95,11 @@ final class TlsFlags {
             PEER_CERT_ALLOWED_HOSTNAME,
             CIPHER_SUITES,
             MIN_VERSION,
-            MAX_VERSION);
+            MAX_VERSION,
+            CA_FILE,
+            PEER_CA_FILE);
 
     private TlsFlags() {}
-
-    private static Flag<String> version(String name, String defaultText, String help) {
-        return new Flag<>(name, FlagTypes.oneOf("", "TLS1.2", "TLS1.3"), defaultText, new Used(SECURITY, help));
-    }
 
     private static Flag<Path> path(String name, String help) {
         return new Flag<>(name, FlagTypes.PATH, "", new Used(SECURITY, help));

@@ -39,7 +39,7 @@ final class V3Flags {
 
     static final Flag<String> PROGRESS_INTERVAL = used(
             "watch-progress-notify-interval",
-            FlagTypes.DURATION,
+            FlagTypes.lenient(FlagTypes.DURATION),
             "10m",
             "Time between progress notifications to an idle watcher that requests them; at least 100ms.");
     static final Flag<String> EXPERIMENTAL_PROGRESS_INTERVAL = used(

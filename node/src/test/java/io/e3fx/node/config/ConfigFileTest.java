@@ -152,9 +152,8 @@ class ConfigFileTest {
     @Test
     void aKeyOfAnotherVersionIsAWarningUnlessSomebodyReliesOnIt() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
-                .containsExactly("--memory-mlock has no effect: it belongs to another version of etcd.");
-        assertThat(refused("client-transport-security: {ca-file: x}").line())
-                .contains("--ca-file can't be used", "--trusted-ca-file");
+                .containsExactly("--memory-mlock has no effect: it configures a part of etcd that this member lacks.");
+        assertThat(refused("discovery-endpoints: x").line()).contains("--discovery-endpoints can't be used");
     }
 
     @Test

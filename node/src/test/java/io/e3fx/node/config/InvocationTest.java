@@ -35,7 +35,7 @@ class InvocationTest {
     void withoutFlagsEverythingHasEtcdsDefault() throws Exception {
         var expected = new NodeConfig(
                 "default",
-                new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of()),
+                new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of(), List.of()),
                 new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty()),
                 new Cluster(
                         new InitialCluster("default=http://localhost:2380", "default", DEFAULT_PEER, Scheme.HTTP),
@@ -62,11 +62,56 @@ class InvocationTest {
 
     @Test
     void unusableMetricsUrlsAreIgnoredWithAWarning() throws Exception {
-        String urls = "http://127.0.0.1:2381,https://127.0.0.1:2382,http://etcd1:2383,unix://localhost:2384";
+        String urls = "http://127.0.0.1:2381,https://127.0.0.1:2382,http://etcd1:2383,unixs://localhost:2384";
         var run = (Invocation.Run) Invocation.of(List.of("--listen-metrics-urls=" + urls), Map.of());
 
         assertThat(run.config().urls().listenMetrics()).containsExactly(http("127.0.0.1", 2381));
         assertThat(run.warnings()).hasSize(3).allMatch(warning -> warning.contains("is ignored"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--tls-max-version=TLS1.4", "--watch-progress-notify-interval=5"})
+    void invalidValueThatEarlierReleasesAcceptIsIgnoredWithAWarning(String word) throws Exception {
+        assertThat(config(word)).isEqualTo(config());
+        assertThat(run(word).warnings()).singleElement().asString().contains(" is ignored: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ETCD_CA_FILE=/ca.pem",
+                "ETCD_PEER_CA_FILE=/ca.pem",
+                "ETCD_TLS_MIN_VERSION=TLS1.1",
+                "ETCD_TLS_MAX_VERSION=1.3",
+                "ETCD_LISTEN_CLIENT_HTTP_URLS=2382",
+                "ETCD_LISTEN_CLIENT_HTTP_URLS=http://etcd:2382",
+                "ETCD_LISTEN_CLIENT_HTTP_URLS=http://localhost:2379",
+                "ETCD_DISCOVERY_TOKEN=token",
+                "ETCD_DISCOVERY_ENDPOINTS=http://discovery:2379"
+            })
+    void variableThatTheFirstReleaseIgnoresDoesNotPreventTheStart(String assignment) throws Exception {
+        String[] variable = assignment.split("=", 2);
+        var words = List.of("--initial-cluster=default=http://localhost:2380");
+
+        var run = (Invocation.Run) Invocation.of(words, Map.of(variable[0], variable[1]));
+
+        assertThat(run.config()).isEqualTo(config());
+    }
+
+    @Test
+    void oldNamesOfTheCaFilesRequireCertificates() throws Exception {
+        List<String> secure = List.of(
+                "--listen-client-urls=https://localhost:1",
+                "--advertise-client-urls=https://localhost:1",
+                "--listen-peer-urls=https://localhost:2",
+                "--cert-file=c",
+                "--key-file=k",
+                "--peer-cert-file=c",
+                "--peer-key-file=k");
+
+        assertThat(Invocation.of(secure, Map.of("ETCD_CA_FILE", "a", "ETCD_PEER_CA_FILE", "b")))
+                .isEqualTo(
+                        Invocation.of(secure, Map.of("ETCD_TRUSTED_CA_FILE", "a", "ETCD_PEER_TRUSTED_CA_FILE", "b")));
     }
 
     @Test
@@ -86,6 +131,7 @@ class InvocationTest {
                         List.of(http("127.0.0.1", 2379), http("::1", 2379)),
                         List.of(http("etcd2", 2380)),
                         List.of(http("etcd2", 2379)),
+                        List.of(),
                         List.of()),
                 new Storage(
                         Path.of("/data/2"), Optional.of(Path.of("/wal/2")), 5000, 7, Optional.of(Path.of("/saved"))),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.config.NodeUrl.Scheme;
+import java.net.UnixDomainSocketAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +52,7 @@ class NodeUrlTest {
                 "http://u@h:1 | URL address does not have the form \"host:port\": http://u@h:1",
                 "http://h:1?a=b | URL address does not have the form \"host:port\": http://h:1?a=b",
                 "http://h:1#a | URL address does not have the form \"host:port\": http://h:1#a",
-                "unix:///run/x | URL address does not have the form \"host:port\": unix:///run/x",
+                "unix:// | URL address does not have the form \"host:port\": unix://",
                 "http://a b:1 | parse \"http://a b:1\": invalid character in host name",
                 "http://ä:1 | parse \"http://ä:1\": invalid character in host name",
                 "http://[x]:1 | parse \"http://[x]:1\": invalid character in host name",
@@ -77,5 +78,14 @@ class NodeUrlTest {
     void portOutsideItsRangeCannotBe() {
         assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", 65536)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/run/etcd.sock", "etcd.sock", "run/a:b", "localhost:2379"})
+    void socketPathIsAllThatFollowsTheScheme(String path) throws Exception {
+        NodeUrl url = NodeUrl.parse("unix://" + path);
+
+        assertThat(url.address()).isEqualTo(UnixDomainSocketAddress.of(path));
+        assertThat(url).hasToString("unix://" + path);
     }
 }

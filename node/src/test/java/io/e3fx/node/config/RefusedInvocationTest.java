@@ -106,15 +106,14 @@ class RefusedInvocationTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--advertise-client-urls=unix://h:1 | --advertise-client-urls has unix://h:1, but local sockets are not supported, use an http or https URL.",
-                "--listen-peer-urls=unix://localhost:1 | --listen-peer-urls has unix://localhost:1, but local sockets are not supported, use an http or https URL.",
-                "--listen-peer-urls=unixs://localhost:1 | --listen-peer-urls has unixs://localhost:1, but local sockets are not supported, use an http or https URL.",
+                "--listen-peer-urls=unix://localhost:1 | --listen-peer-urls has unix://localhost:1, but local sockets are not supported between members, use an http or https URL.",
+                "--listen-peer-urls=unixs://localhost:1 | --listen-peer-urls has unixs://localhost:1, but local sockets are not supported between members, use an http or https URL.",
                 "--peer-auto-tls | --peer-auto-tls can't be used: certificates are not made by this node, name some with --peer-cert-file and --peer-key-file.",
                 "--auto-tls | --auto-tls can't be used: certificates are not made by this node, name some with --cert-file and --key-file.",
                 "--discovery=http://h:1/x | --discovery can't be used: discovery is not supported in this version, name the members with --initial-cluster.",
                 "--proxy=on | --proxy can't be used: proxy mode is not supported, every member takes every request.",
                 "--force-new-cluster | --force-new-cluster can't be used: recovery from a lost quorum is not supported in this version.",
-                "--experimental-enable-v2v3=/x | --experimental-enable-v2v3 can't be used: keys of the v2 API are never kept in the v3 store."
+                "--discovery-endpoints=h:1 | --discovery-endpoints can't be used: discovery is not supported in this version, name the members with --initial-cluster."
             })
     void whatSomebodyMayRelyOnAndIsMissingIsRefusedNotIgnored(String word, String reason) {
         var refused = refused(word);

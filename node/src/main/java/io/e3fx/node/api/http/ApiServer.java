@@ -2,6 +2,7 @@ package io.e3fx.node.api.http;
 
 import io.e3fx.node.stats.Metrics;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,10 +56,13 @@ public final class ApiServer implements AutoCloseable {
                 new RequestRouter(settings, limits, metrics.http(), resources, all)));
         server.setErrorHandler(new JettyErrors());
         HttpConfiguration configuration = configuration(limits);
-        // There for gRPC alone.
-        Optional<RpcLimits> http2 = methods.isEmpty() ? Optional.empty() : Optional.of(limits.rpc());
         for (ApiSettings.Listener listener : settings.listeners()) {
-            ClientConnector connector = new ClientConnector(server, listener, configuration, http2);
+            // HTTP/2 is there only for gRPC.
+            boolean servesGrpc = !methods.isEmpty() && listener.protocols() == ApiSettings.Protocols.ALL;
+            Optional<RpcLimits> http2 = servesGrpc ? Optional.of(limits.rpc()) : Optional.empty();
+            ClientConnector connector = listener.address() instanceof UnixDomainSocketAddress
+                    ? new UnixConnector(server, listener, configuration, http2)
+                    : new ClientConnector(server, listener, configuration, http2);
             connector.setIdleTimeout(limits.idle().toMillis());
             connectors.add(connector);
             server.addConnector(connector);
@@ -110,12 +114,7 @@ public final class ApiServer implements AutoCloseable {
             throw new IOException("the HTTP server did not start: " + e.getMessage(), e);
         }
         for (ClientConnector connector : connectors) {
-            LOG.info(
-                    "serving {} host={} port={} tls={}",
-                    purpose,
-                    connector.getHost(),
-                    connector.getLocalPort(),
-                    connector.isSecure());
+            LOG.info("serving {} {} tls={}", purpose, connector.boundTo(), connector.isSecure());
         }
     }
 

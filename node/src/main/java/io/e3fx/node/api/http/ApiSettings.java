@@ -2,7 +2,7 @@ package io.e3fx.node.api.http;
 
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.tls.ServerTls;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,10 +25,24 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
     /**
      * A listener for clients.
      *
-     * @param address its address; port 0 takes a free one
+     * @param address an IP address, where port 0 takes a free one, or the path of a Unix domain socket
      * @param tls how it speaks TLS; plain HTTP when empty
+     * @param protocols whether it serves gRPC
      */
-    public record Listener(InetSocketAddress address, Optional<ServerTls> tls) {}
+    public record Listener(SocketAddress address, Optional<ServerTls> tls, Protocols protocols) {
+        /** A listener for all protocols. */
+        public Listener(SocketAddress address, Optional<ServerTls> tls) {
+            this(address, tls, Protocols.ALL);
+        }
+    }
+
+    /** What a listener speaks. */
+    public enum Protocols {
+        /** HTTP/1.1, and HTTP/2 with gRPC. */
+        ALL,
+        /** Only HTTP/1.1. */
+        HTTP_1
+    }
 
     /**
      * The flags about pages and names.

@@ -4,6 +4,7 @@ import io.e3fx.node.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -21,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on one client address. */
-final class ClientConnector extends ServerConnector {
+sealed class ClientConnector extends ServerConnector permits UnixConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnector.class);
 
     /** How many connections may wait to be accepted, as many as etcd's: a burst of watchers is not turned away. */
-    private static final int WAITING_CONNECTIONS = 4096;
+    static final int WAITING_CONNECTIONS = 4096;
 
-    private final InetSocketAddress address;
+    private final SocketAddress address;
     private final Optional<ServerTls> tls;
 
     /**
@@ -40,8 +41,10 @@ final class ClientConnector extends ServerConnector {
         super(server, 1, 1, protocols(listener, configuration, http2));
         this.address = listener.address();
         this.tls = listener.tls();
-        setHost(address.getAddress().getHostAddress());
-        setPort(address.getPort());
+        if (address instanceof InetSocketAddress inet) {
+            setHost(inet.getAddress().getHostAddress());
+            setPort(inet.getPort());
+        }
         setAcceptQueueSize(WAITING_CONNECTIONS);
     }
 
@@ -72,7 +75,7 @@ final class ClientConnector extends ServerConnector {
 
     /** True when only this machine can reach it. */
     boolean isOnLoopback() {
-        return address.getAddress().isLoopbackAddress();
+        return address instanceof InetSocketAddress inet && inet.getAddress().isLoopbackAddress();
     }
 
     /**
@@ -86,13 +89,19 @@ final class ClientConnector extends ServerConnector {
         } catch (IOException e) {
             Throwable cause = e.getCause() instanceof IOException inner ? inner : e;
             String reason = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-            throw new IOException("listen tcp " + addressText() + ": bind: " + reason, e);
+            throw new IOException("listen " + addressText() + ": bind: " + reason, e);
         }
     }
 
-    private String addressText() {
+    /** The address for the log, once it is bound. */
+    String boundTo() {
+        return "host=" + getHost() + " port=" + getLocalPort();
+    }
+
+    /** The network and the address, as etcd names them in errors. */
+    String addressText() {
         String host = getHost();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+        return "tcp " + (host.contains(":") ? "[" + host + "]" : host) + ":" + getPort();
     }
 
     /** Finds out by itself when the machine of an idle client has vanished. */

@@ -52,7 +52,9 @@ final class WebGuard {
         hostWhitelist = access.hostWhitelist();
         knownHosts = new HashSet<>();
         hostWhitelist.forEach(host -> knownHosts.add(host.toLowerCase(Locale.ROOT)));
-        advertisedClientUrls.forEach(url -> knownHosts.add(url.host().toLowerCase(Locale.ROOT)));
+        advertisedClientUrls.stream()
+                .filter(url -> !url.isSocket())
+                .forEach(url -> knownHosts.add(url.host().toLowerCase(Locale.ROOT)));
     }
 
     /**

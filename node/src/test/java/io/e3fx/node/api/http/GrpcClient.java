@@ -56,6 +56,12 @@ public final class GrpcClient implements AutoCloseable {
         return channel.newCall(method, options);
     }
 
+    /** Makes a unary call, such as {@code etcdserverpb.KV/Put}. */
+    public <Q extends Message, R extends Message> R unary(String name, Q request, R emptyResponse) {
+        return ClientCalls.blockingUnaryCall(
+                channel, method(name, MethodType.UNARY, request, emptyResponse), CallOptions.DEFAULT, request);
+    }
+
     RangeResponse once(RangeRequest request) {
         return once(request, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS));
     }

@@ -1,0 +1,94 @@
+package io.e3fx.node;
+
+import io.e3fx.node.config.Invocation;
+import io.e3fx.node.raft.settings.TerminationListener;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** A whole member in this process, started from flags and variables as {@link Main} does. */
+final class StartedNode implements AutoCloseable, TerminationListener {
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Invocation.Run run;
+    private final Node node;
+
+    /** Returns before the member is ready, so that others can be started. */
+    StartedNode(List<String> flags, Map<String, String> variables) throws Exception {
+        run = (Invocation.Run) Invocation.of(flags, variables);
+        node = Node.start(run.config(), flags, this, () -> ready.complete(null));
+    }
+
+    /** A ready cluster of one on free ports; {@code flags} override the defaults. */
+    static StartedNode alone(Path folder, String... flags) throws Exception {
+        String clients = freeUrl();
+        List<String> all = new ArrayList<>(List.of(
+                "--data-dir=" + folder.resolve("data"),
+                "--listen-peer-urls=" + freeUrl(),
+                "--listen-client-urls=" + clients,
+                "--advertise-client-urls=" + clients));
+        all.addAll(List.of(flags));
+        return new StartedNode(all, Map.of()).awaitReady();
+    }
+
+    static String freeUrl() {
+        return "http://127.0.0.1:" + FreePorts.next();
+    }
+
+    StartedNode awaitReady() throws Exception {
+        ready.get();
+        return this;
+    }
+
+    List<String> warnings() {
+        return run.warnings();
+    }
+
+    /** The port of the first client URL. */
+    int port() {
+        return run.config().urls().listenClient().getFirst().port();
+    }
+
+    /** Takes a whole URL, or a path below the first client URL. */
+    HttpResponse<String> get(String target) throws IOException, InterruptedException {
+        return client.send(request(target).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Like {@link #get}; {@code headers} are names and values in turn. */
+    HttpResponse<String> post(String target, String body, String... headers) throws IOException, InterruptedException {
+        HttpRequest.Builder request = request(target).POST(HttpRequest.BodyPublishers.ofString(body));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String target) {
+        return HttpRequest.newBuilder(
+                URI.create(target.startsWith("/") ? "http://127.0.0.1:" + port() + target : target));
+    }
+
+    @Override
+    public void failed(String what, Throwable cause) {
+        ready.completeExceptionally(cause);
+    }
+
+    @Override
+    public void removed() {
+        ready.completeExceptionally(new RemovedException());
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+        node.close();
+    }
+}

@@ -136,7 +136,10 @@ final class Node implements AutoCloseable {
         RaftConsensus consensus = closedLast(new RaftConsensus(
                 settings,
                 new StateListeners(
-                        hub, feed, new UnprotectedKeyspaceLog(config.access().v2Api())),
+                        hub,
+                        feed,
+                        new V3OperationCounts(stats.metrics()),
+                        new UnprotectedKeyspaceLog(config.access().v2Api())),
                 new RaftMetrics(reads),
                 clock,
                 new FateOf(folder, terminationListener)));

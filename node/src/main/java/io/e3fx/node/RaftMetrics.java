@@ -57,6 +57,11 @@ final class RaftMetrics implements Measurements {
     }
 
     @Override
+    public void entryApplied(Duration took) {
+        metrics.entryApplied(took);
+    }
+
+    @Override
     public void snapshotTaken(Duration took) {
         metrics.snapshotTaken(took);
         reads.save();

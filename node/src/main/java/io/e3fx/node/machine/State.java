@@ -75,6 +75,11 @@ public record State(
         return v2.store().bytes() + v3.bytes();
     }
 
+    /** How many bytes the v3 store may take, history included. */
+    public long v3QuotaBytes() {
+        return V3Limit.of(this).bytes();
+    }
+
     /** The state that a cluster is founded with: each founding member takes an index, as etcd's do (case seed-transcript). */
     public static State founding(Membership membership) {
         int founders = membership.members().size();

@@ -433,6 +433,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
 
         @Override
+        public void entryApplied(Duration took) {
+            measurements.entryApplied(took);
+        }
+
+        @Override
         public void snapshotTaken(Duration took) {
             measurements.snapshotTaken(took);
         }

@@ -75,6 +75,9 @@ final class ReplicatedState extends BaseStateMachine {
         /** A batch of any member was applied; no outcomes when it had been applied before. */
         void batchApplied(Batch batch, List<?> outcomes, Applied applied);
 
+        /** Applying an entry to the state took this long. */
+        void entryApplied(Duration took);
+
         /** The state was replaced by another member's snapshot. */
         void stateReplaced(Applied applied);
 
@@ -207,7 +210,9 @@ final class ReplicatedState extends BaseStateMachine {
 
     private void apply(Batch batch, long raftIndex, long raftTerm) throws NoRoomException {
         advance(raftIndex);
+        long startNanos = System.nanoTime();
         State.BatchTransition transition = applied.state().apply(batch);
+        observer.entryApplied(Duration.ofNanos(System.nanoTime() - startNanos));
         heap.checkFor(transition.next().bytes());
         applied = new Applied(transition.next(), raftIndex, raftTerm);
         listener.changed(

@@ -2,12 +2,17 @@ package io.e3fx.node.stats;
 
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 /** Calls of the v3 API by method and outcome, under the names that servers in Go give them. Thread-safe. */
 public final class CallMetrics {
+    /** From 5 ms to 10 s, as etcd's. */
+    private static final double[] SECONDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
+
     private final Counter started;
     private final Counter handled;
+    private final Histogram handling;
     private final Counter received;
     private final Counter sent;
 
@@ -22,6 +27,14 @@ public final class CallMetrics {
                 .name("grpc_server_handled")
                 .help("Calls that ended, by their status.")
                 .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
+                .withoutExemplars()
+                .register(registry);
+        handling = Histogram.builder()
+                .name("grpc_server_handling_seconds")
+                .help("Time from the start of a call to its end.")
+                .labelNames("grpc_type", "grpc_service", "grpc_method")
+                .classicOnly()
+                .classicUpperBounds(SECONDS)
                 .withoutExemplars()
                 .register(registry);
         received = bytes("etcd_network_client_grpc_received_bytes", "from", registry);
@@ -76,8 +89,9 @@ public final class CallMetrics {
             sent.inc(bytes);
         }
 
-        /** One ended with this status, in Go's words. */
-        public void ended(String code) {
+        /** One ended with this status, in Go's words, after {@code nanos}. */
+        public void ended(String code, long nanos) {
+            handling.labelValues(type, service, name).observe(nanos / 1e9);
             handled.labelValues(type, service, name, code).inc();
         }
     }

@@ -16,8 +16,10 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      *
      * @param revision the newest
      * @param bytes the memory that they take
+     * @param quotaBytes the size at which the NOSPACE alarm is raised
+     * @param keys how many exist at the newest revision
      */
-    public record Mvcc(long revision, long bytes) {}
+    public record Mvcc(long revision, long bytes, long quotaBytes, long keys) {}
 
     /**
      * The identity.

@@ -120,6 +120,11 @@ final class MemberStatusMetrics {
         gauge("etcd_debugging_mvcc_current_revision", "The newest revision of the v3 keys.", mvcc.revision());
         gauge("etcd_mvcc_db_total_size_in_bytes", "What the v3 keys and their history take in memory.", mvcc.bytes());
         gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The same: nothing of it is free.", mvcc.bytes());
+        gauge(
+                "etcd_server_quota_backend_bytes",
+                "The effective quota of the v3 keys and their history.",
+                mvcc.quotaBytes());
+        gauge("etcd_debugging_mvcc_keys_total", "The number of v3 keys.", mvcc.keys());
     }
 
     private static List<MemberStatus.Operation> of(MemberStatus.Store store, MemberStatus.Kind kind) {

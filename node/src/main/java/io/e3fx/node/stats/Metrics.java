@@ -32,11 +32,21 @@ public final class Metrics {
     private final DistributionDataPoint snapshotTaken = disk(
             "etcd_debugging_snap_save_total_duration_seconds",
             "Time of writing a snapshot and forcing it to the disk.");
-    private final CounterDataPoint watchRequests = Counter.builder()
-            .name("etcd_debugging_store_watch_requests")
-            .help("Watches that were asked for.")
-            .withoutExemplars()
-            .register(registry);
+    private final DistributionDataPoint entryApplied = disk(
+            "etcd_disk_backend_commit_duration_seconds",
+            "Time of applying a log entry to the store, which is in memory.");
+    private final CounterDataPoint watchRequests =
+            counter("etcd_debugging_store_watch_requests", "Watches that were asked for.");
+    private final CounterDataPoint puts =
+            counter("etcd_mvcc_put", "Puts that this member applied, also in transactions.");
+    private final CounterDataPoint deletes =
+            counter("etcd_mvcc_delete", "Range deletions that this member applied, also in transactions.");
+    private final CounterDataPoint txns =
+            counter("etcd_mvcc_txn", "Transactions that this member applied from the log.");
+
+    private CounterDataPoint counter(String name, String help) {
+        return Counter.builder().name(name).help(help).withoutExemplars().register(registry);
+    }
 
     private DistributionDataPoint disk(String name, String help) {
         return Histogram.builder()
@@ -71,6 +81,26 @@ public final class Metrics {
     /** The log was forced to the disk. */
     public void logForced(Duration took) {
         logForced.observe(took.toNanos() / 1e9);
+    }
+
+    /** A log entry was applied to the store. */
+    public void entryApplied(Duration took) {
+        entryApplied.observe(took.toNanos() / 1e9);
+    }
+
+    /** A v3 put was applied. */
+    public void putApplied() {
+        puts.inc();
+    }
+
+    /** A v3 range deletion was applied. */
+    public void deleteApplied() {
+        deletes.inc();
+    }
+
+    /** A v3 transaction was applied. */
+    public void txnApplied() {
+        txns.inc();
     }
 
     /** A snapshot was written. */

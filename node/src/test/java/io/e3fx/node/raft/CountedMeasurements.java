@@ -65,6 +65,9 @@ final class CountedMeasurements implements Measurements {
     }
 
     @Override
+    public void entryApplied(Duration took) {}
+
+    @Override
     public void snapshotTaken(Duration took) {
         took(took);
         snapshots.incrementAndGet();

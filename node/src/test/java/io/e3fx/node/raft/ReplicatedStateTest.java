@@ -99,6 +99,9 @@ class ReplicatedStateTest {
         public void stateReplaced(Applied applied) {}
 
         @Override
+        public void entryApplied(Duration took) {}
+
+        @Override
         public void snapshotTaken(Duration took) {}
 
         @Override

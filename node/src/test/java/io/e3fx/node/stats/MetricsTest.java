@@ -172,7 +172,7 @@ final class MetricsTest {
                                 new MemberStatus.Operation(MemberStatus.Kind.READ, "getRecursive", 4, 1),
                                 new MemberStatus.Operation(MemberStatus.Kind.WRITE, "set", 6, 2),
                                 new MemberStatus.Operation(MemberStatus.Kind.EXPIRY, "expire", 9, 0))),
-                new MemberStatus.Mvcc(31, 32));
+                new MemberStatus.Mvcc(31, 32, 33, 34));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         metrics.writeTo(bytes, status);
         return bytes.toString(UTF_8);

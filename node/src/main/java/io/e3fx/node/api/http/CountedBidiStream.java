@@ -7,6 +7,7 @@ import io.e3fx.node.stats.CallMetrics;
 final class CountedBidiStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
     private final BidiStream<Q, R> conversation;
     private final CallMetrics.Method calls;
+    private final long startNanos = System.nanoTime();
 
     /** The status that counts when the client goes. */
     private StatusCode outcome = StatusCode.CANCELLED;
@@ -51,7 +52,7 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
 
     @Override
     public void close() {
-        calls.ended(outcome.inGo());
+        calls.ended(outcome.inGo(), System.nanoTime() - startNanos);
         conversation.close();
     }
 }

@@ -49,7 +49,15 @@ final class MetricsEndpoint {
                 ServedMember.ETCD_VERSION,
                 applied.state().etcdVersion().orElse(""));
         V3Store v3 = applied.state().v3();
-        return new MemberStatus(identity, raft(), store(applied), new MemberStatus.Mvcc(v3.revision(), v3.bytes()));
+        return new MemberStatus(
+                identity,
+                raft(),
+                store(applied),
+                new MemberStatus.Mvcc(
+                        v3.revision(),
+                        v3.bytes(),
+                        applied.state().v3QuotaBytes(),
+                        v3.keyspace().live().size()));
     }
 
     private MemberStatus.Raft raft() {

@@ -26,6 +26,9 @@ public interface Measurements {
     /** The log was forced to the disk. */
     void logForced(Duration took);
 
+    /** A log entry was applied to the state. */
+    void entryApplied(Duration took);
+
     /** A snapshot was written and forced to the disk. On the snapshot writer's thread, which may be kept for a moment. */
     void snapshotTaken(Duration took);
 }

@@ -344,7 +344,7 @@ final class WatchHubTest {
             state = transition.next();
             changes.addAll(transition.applied());
         }
-        hub.changed(new Applied(state, 1, 1), new StateListener.Changes(changes, List.of()));
+        hub.changed(new Applied(state, 1, 1), new StateListener.Changes(changes, List.of(), List.of()));
     }
 
     private void delete(String key, Deletion deletion) {
@@ -354,7 +354,7 @@ final class WatchHubTest {
     private void apply(Command<?> command) {
         State.Transition<?> transition = state.apply(command);
         state = transition.next();
-        hub.changed(new Applied(state, 1, 1), new StateListener.Changes(transition.applied(), List.of()));
+        hub.changed(new Applied(state, 1, 1), new StateListener.Changes(transition.applied(), List.of(), List.of()));
     }
 
     private static List<String> told(V2Watcher watcher) {

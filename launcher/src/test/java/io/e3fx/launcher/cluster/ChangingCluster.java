@@ -126,6 +126,10 @@ final class ChangingCluster implements AutoCloseable {
     void add(Ship through, Ship added) throws Exception {
         ClusterFixture.await(added.name + " is added", ClusterFixture.PATIENCE, () -> {
             Answer answer = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
+            if (answer.status() == 409) {
+                // An earlier attempt timed out and was applied anyway.
+                return findId(through, added);
+            }
             Matcher id = ID.matcher(answer.body());
             if (answer.status() != 201 || !id.find()) {
                 assertThat(answer.status()).as(answer.body()).isEqualTo(500);
@@ -134,6 +138,17 @@ final class ChangingCluster implements AutoCloseable {
             added.id = id.group(1);
             return true;
         });
+    }
+
+    private static boolean findId(Ship through, Ship added) throws Exception {
+        try (V2Client client = new V2Client(List.of(through.endpoint()))) {
+            Optional<String> id = client.members().value().stream()
+                    .filter(member -> member.peerUrls().contains(URI.create(added.peerUrl())))
+                    .map(Member::id)
+                    .findFirst();
+            id.ifPresent(found -> added.id = found);
+            return id.isPresent();
+        }
     }
 
     /** Removes a member, as soon as that is allowed, and waits until its process has ended by itself. */

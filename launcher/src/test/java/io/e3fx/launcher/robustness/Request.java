@@ -1,0 +1,21 @@
+package io.e3fx.launcher.robustness;
+
+import java.util.List;
+
+/** A request to the KV service. */
+sealed interface Request {
+    long NO_LEASE = 0;
+    long LATEST = 0;
+
+    /** Returns the previous entry. No two puts have the same value. */
+    record Put(String key, String value, long lease) implements Request {}
+
+    /** Returns the previous entry. */
+    record Delete(String key) implements Request {}
+
+    /** Reads the keys with a prefix, at a revision or the {@link #LATEST}. */
+    record Range(String prefix, long revision, boolean serializable) implements Request {}
+
+    /** Compares the mod revision of a key, which is 0 if the key does not exist. */
+    record Txn(String key, long modRevision, List<Request> success, List<Request> failure) implements Request {}
+}

@@ -1,0 +1,245 @@
+package io.e3fx.launcher.robustness;
+
+import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.await;
+import static io.e3fx.launcher.cluster.FaultyCluster.SIZE;
+import static io.e3fx.launcher.robustness.Request.LATEST;
+import static io.e3fx.launcher.robustness.Request.NO_LEASE;
+
+import io.e3fx.launcher.robustness.History.Hash;
+import io.e3fx.launcher.robustness.History.Response;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The clients: for each member two writers, a reader and a watcher; and lease holders and watchers that move between members. */
+final class Workload implements AutoCloseable {
+    static final String ALL = "/";
+
+    private static final String KEYS = "/key/";
+    private static final String LEASED = "/leased/";
+    private static final int KEY_COUNT = 8;
+    private static final long TTL_SECONDS = 2;
+
+    /** Members keep 1,000 entries before their snapshot, and delete only whole files of 256 KiB. */
+    private static final int ENTRIES_UNTIL_PURGE = 1_400;
+
+    private final Recorder recorder;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<Future<?>> clients = new ArrayList<>();
+    private final List<Watcher> watchers = new ArrayList<>();
+    private final Queue<Long> leases = new ConcurrentLinkedQueue<>();
+    private final Map<String, Long> modRevisions = new ConcurrentHashMap<>();
+    private final AtomicLong lastId = new AtomicLong();
+    private final AtomicLong acknowledgedPuts = new AtomicLong();
+    private volatile boolean stopped;
+
+    /** Provides the log: no compaction passes it. */
+    private final Watcher logWatcher;
+
+    Workload(Recorder recorder, SplittableRandom random) {
+        this.recorder = recorder;
+        logWatcher = movingWatcher(ALL, random);
+        movingWatcher(KEYS + 0, random);
+        movingWatcher(LEASED, random);
+        for (int i = 0; i < SIZE; i++) {
+            int slot = i;
+            repeat(random, 200, own -> write(slot, own));
+            repeat(random, 200, own -> write(slot, own));
+            repeat(random, 150, own -> send(slot, read(own)));
+            repeat(random, 200, this::holdLease);
+            Watcher watcher = new Watcher(recorder, ALL, () -> slot);
+            watchers.add(watcher);
+            repeat(random, 400, _ -> watcher.poll());
+        }
+    }
+
+    void awaitPuts(int count) throws Exception {
+        long target = acknowledgedPuts.get() + count;
+        await(count + " more puts succeed", PATIENCE, () -> acknowledgedPuts.get() >= target);
+    }
+
+    /** Makes the Raft log grow until the members delete the entries that they have now. */
+    void outgrowLog(int slot) throws Exception {
+        for (int i = 0; i < ENTRIES_UNTIL_PURGE; i++) {
+            await("a transaction succeeds", PATIENCE, () -> recorder.padLog(slot));
+        }
+    }
+
+    /** Compacts at the highest revision that was acknowledged. */
+    void compact(int slot) throws Exception {
+        long revision = recorder.highestRevision();
+        await("the log reaches revision " + revision, PATIENCE, () -> logWatcher.revision() >= revision);
+        await("a compaction succeeds", PATIENCE, () -> recorder.compact(slot, revision));
+    }
+
+    /** Waits until every member has served a linearizable read, and records hashes that can be compared. */
+    void sampleMembers() throws Exception {
+        await("all members return a hash of the same revisions", PATIENCE, () -> {
+            List<Optional<Long>> revisions =
+                    IntStream.range(0, SIZE).mapToObj(recorder::revision).toList();
+            if (revisions.contains(Optional.<Long>empty())) {
+                return false;
+            }
+            List<Hash> hashes = IntStream.range(0, SIZE)
+                    .mapToObj(slot -> recorder.hash(slot, revisions.getFirst().orElseThrow()))
+                    .flatMap(Optional::stream)
+                    .toList();
+            return hashes.size() == SIZE
+                    && hashes.stream().map(Hash::compactRevision).distinct().count() == 1;
+        });
+    }
+
+    /** Stops the clients, lets the leases expire and the watchers catch up. The cluster must be healthy. */
+    History finish() throws Exception {
+        stopped = true;
+        for (Future<?> client : clients) {
+            client.get();
+        }
+        long deadline = recorder.nanos() + PATIENCE.toNanos();
+        while (!leases.isEmpty() && recorder.nanos() < deadline) {
+            leases.removeIf(lease -> IntStream.range(0, SIZE).allMatch(slot -> recorder.isGone(slot, lease)));
+            pause(100);
+        }
+        sampleMembers();
+        // These read the stored history, from the last compaction on.
+        IntStream.range(0, SIZE).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
+        long revision = recorder.highestRevision();
+        for (Watcher watcher : watchers) {
+            catchUp(watcher, revision);
+            watcher.disconnect();
+        }
+        // A write with an unknown outcome may still arrive, so the log is read last.
+        catchUp(logWatcher, watchers.stream().mapToLong(Watcher::revision).max().orElseThrow());
+        logWatcher.disconnect();
+        return history(List.copyOf(leases));
+    }
+
+    /** What was recorded so far. */
+    History history(List<Long> remainingLeases) {
+        return recorder.history(
+                logWatcher.events(),
+                watchers.stream().flatMap(watcher -> watcher.watches().stream()).toList(),
+                remainingLeases);
+    }
+
+    private static void catchUp(Watcher watcher, long revision) throws Exception {
+        await("a watcher reaches revision " + revision, PATIENCE, () -> {
+            watcher.poll();
+            return watcher.revision() >= revision;
+        });
+    }
+
+    private Watcher movingWatcher(String prefix, SplittableRandom random) {
+        SplittableRandom slots = random.split();
+        Watcher watcher = new Watcher(recorder, prefix, () -> slots.nextInt(SIZE));
+        watchers.add(watcher);
+        repeat(random, 400, own -> {
+            if (own.nextInt(10) == 0) {
+                watcher.disconnect();
+            } else {
+                watcher.poll();
+            }
+        });
+        return watcher;
+    }
+
+    private void write(int slot, SplittableRandom random) {
+        int number = random.nextInt(KEY_COUNT);
+        String key = KEYS + number;
+        String other = KEYS + (number + 1) % KEY_COUNT;
+        List<Request> read = List.of(new Request.Range(KEYS, LATEST, false));
+        long modRevision = modRevisions.getOrDefault(key, 0L);
+        Request request = switch (random.nextInt(8)) {
+            case 0 -> new Request.Delete(key);
+            case 1 -> new Request.Txn(key, modRevision, List.of(put(key, NO_LEASE), new Request.Delete(other)), read);
+            case 2, 3 ->
+                new Request.Txn(
+                        key, modRevision, List.of(put(key, NO_LEASE), put(other, NO_LEASE), read.getFirst()), read);
+            case 4 -> read(random);
+            default -> put(key, NO_LEASE);
+        };
+        send(slot, request);
+    }
+
+    private Request read(SplittableRandom random) {
+        String key = KEYS + random.nextInt(KEY_COUNT);
+        Request.Range all = new Request.Range(ALL, LATEST, false);
+        return switch (random.nextInt(6)) {
+            case 0 -> new Request.Range(ALL, LATEST, true);
+            case 1 -> new Request.Range(ALL, Math.max(1, logWatcher.revision() - random.nextInt(100)), false);
+            case 2 -> new Request.Txn(key, modRevisions.getOrDefault(key, 0L), List.of(all), List.of());
+            case 3 -> new Request.Range(key, LATEST, false);
+            default -> all;
+        };
+    }
+
+    private void send(int slot, Request request) {
+        if (recorder.send(slot, request) instanceof Response response) {
+            response.entries().forEach(entry -> modRevisions.merge(entry.key(), entry.modRevision(), Math::max));
+            if (request instanceof Request.Put put) {
+                modRevisions.merge(put.key(), response.revision(), Math::max);
+                acknowledgedPuts.incrementAndGet();
+            }
+        }
+    }
+
+    /** Attaches keys to a new lease and renews it, sometimes too late; then revokes or abandons it. */
+    private void holdLease(SplittableRandom random) {
+        long lease = lastId.incrementAndGet();
+        if (!recorder.grant(random.nextInt(SIZE), lease, TTL_SECONDS)) {
+            return;
+        }
+        leases.add(lease);
+        for (int step = random.nextInt(4, 12); step > 0 && !stopped; step--) {
+            int slot = random.nextInt(SIZE);
+            if (step % 2 == 0) {
+                recorder.send(slot, put(LEASED + lease + "/" + step, lease));
+            } else {
+                recorder.renew(slot, lease);
+            }
+            pause(random.nextInt(8) == 0 ? random.nextInt(1800, 2800) : random.nextInt(400));
+        }
+        if (random.nextInt(3) == 0) {
+            recorder.revoke(random.nextInt(SIZE), lease);
+        }
+    }
+
+    private Request put(String key, long lease) {
+        return new Request.Put(key, "v" + lastId.incrementAndGet(), lease);
+    }
+
+    /** The pauses limit the request rate, so that the members have CPU time on a small machine. */
+    private void repeat(SplittableRandom random, int maxPauseMillis, Consumer<SplittableRandom> step) {
+        SplittableRandom own = random.split();
+        clients.add(threads.submit(() -> {
+            while (!stopped) {
+                step.accept(own);
+                pause(own.nextInt(maxPauseMillis));
+            }
+        }));
+    }
+
+    private static void pause(int millis) {
+        LockSupport.parkNanos(Duration.ofMillis(millis).toNanos());
+    }
+
+    @Override
+    public void close() {
+        stopped = true;
+        threads.close();
+    }
+}

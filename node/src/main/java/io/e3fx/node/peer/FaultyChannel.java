@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  */
 final class FaultyChannel {
     private static final Effect NONE = new Effect.Delay(Duration.ZERO);
+    private static final long POLL_MILLIS = 100;
 
     private final Supplier<Optional<Effect>> faults;
     private final PeerConnection wire;
@@ -47,7 +48,12 @@ final class FaultyChannel {
 
     private void hinder(Runnable step, Effect effect) {
         switch (effect) {
-            case Effect.Drop() -> hasLost = true;
+            case Effect.Drop() -> {
+                if (!hasLost) {
+                    hasLost = true;
+                    closeAfterDrop();
+                }
+            }
             case Effect.Refuse() -> wire.close();
             case Effect.Delay(Duration by) -> {
                 if (hasLost) {
@@ -58,6 +64,17 @@ final class FaultyChannel {
                 }
             }
         }
+    }
+
+    /** Fails the lost calls when the fault is over. No further call may come: their caller may be waiting for the response. */
+    private void closeAfterDrop() {
+        CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {
+            if (wire.isOpen() && faults.get().orElse(NONE) instanceof Effect.Drop) {
+                closeAfterDrop();
+            } else {
+                wire.close();
+            }
+        });
     }
 
     private void passLater(Runnable step, Duration delay) {

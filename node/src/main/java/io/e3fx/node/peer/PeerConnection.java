@@ -139,6 +139,12 @@ final class PeerConnection implements AutoCloseable {
         }
     }
 
+    boolean isOpen() {
+        synchronized (queue) {
+            return !isClosed;
+        }
+    }
+
     @Override
     public void close() {
         synchronized (queue) {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.faults.Direction;
+import io.e3fx.node.faults.Effect;
+import io.e3fx.node.faults.Fault;
+import io.e3fx.node.faults.Faults;
 import io.e3fx.node.peer.PeerException.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -114,6 +119,27 @@ final class PeerLinkTest {
 
             assertThat(echo.get(10, TimeUnit.SECONDS)).hasSize(1);
             assertThat(pending).isNotDone();
+        }
+    }
+
+    /** A leader sends nothing else while it waits for the response to a piece of a snapshot. */
+    @Test
+    void aDroppedCallFailsAfterTheFaultWithoutAnotherCall() throws Exception {
+        Faults faults = new Faults(System::nanoTime);
+        try (PeerServer _ = serve();
+                PeerNetwork faulty =
+                        new PeerNetwork(Optional.empty(), Optional.empty(), Optional.of(faults), MOST_BYTES)) {
+            faulty.remember(MEMBER, url);
+            link = faulty.link(MEMBER);
+            assertEchoes();
+            Fault drop = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
+            assertThat(faults.begin(drop, Duration.ofMinutes(1))).isTrue();
+            CompletableFuture<byte[]> dropped = link.call(ECHO, new byte[0]);
+
+            faults.heal();
+
+            assertFails(dropped, Reason.LOST, "lost");
+            awaitEchoes();
         }
     }
 

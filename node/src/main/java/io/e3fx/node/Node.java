@@ -133,8 +133,11 @@ final class Node implements AutoCloseable {
         MemberCounters stats = reads.stats();
         WatchHub hub = new WatchHub(WatchLimits.DEFAULT, founding.v2().store());
         StoreFeed feed = new StoreFeed(settings.timing().request());
+        NodeConfig.V3Api v3 = config.access().v3Api();
+        int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         RaftConsensus consensus = closedLast(new RaftConsensus(
                 settings,
+                maxRequestBytes,
                 new StateListeners(
                         hub,
                         feed,
@@ -161,8 +164,6 @@ final class Node implements AutoCloseable {
         List<Api> apis =
                 List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
 
-        NodeConfig.V3Api v3 = config.access().v3Api();
-        int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
         closedLast(new ApiServer(
                         apiSettings,
                         ApiLimits.DEFAULT.withRequests(maxRequestBytes),
@@ -193,10 +194,14 @@ final class Node implements AutoCloseable {
     private static int maxRequestBytes(long configuredBytes, Heap heap) {
         int effectiveBytes = (int) Math.min(configuredBytes, heap.maxRequestBytes());
         if (effectiveBytes < configuredBytes) {
+            String remedy = configuredBytes > Heap.MAX_REQUEST_BYTES
+                    ? "no member supports more than " + Heap.MAX_REQUEST_BYTES
+                    : "start it with -Xmx" + Heap.xmxMebibytesFor((int) configuredBytes) + "m or more";
             log.warn(
-                    "--max-request-bytes={} exceeds what this member supports; the effective limit is {} bytes",
+                    "--max-request-bytes={} exceeds what this member supports; the effective limit is {} bytes: {}",
                     configuredBytes,
-                    effectiveBytes);
+                    effectiveBytes,
+                    remedy);
         }
         return effectiveBytes;
     }

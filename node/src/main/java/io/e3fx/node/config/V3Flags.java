@@ -20,7 +20,7 @@ final class V3Flags {
             "max-request-bytes",
             FlagTypes.COUNT,
             "1572864",
-            "The maximum size of a v3 request in bytes. Capped, with a warning, at 10 MiB, or less with a heap below 384 MiB.");
+            "The maximum size of a v3 request in bytes. Above the default, the heap must be about 36 times as large.");
     static final Flag<Long> QUOTA = used(
             "quota-backend-bytes",
             FlagTypes.INTEGER,

@@ -13,7 +13,9 @@ public record Heap(long bytes) {
     /** Below this the program itself has no room. */
     private static final long LEAST_BYTES = 48L << 20;
 
-    private static final int MAX_REQUEST_BYTES = 10 << 20;
+    /** With any heap: a request in JSON and its log entry are arrays. */
+    public static final int MAX_REQUEST_BYTES = 512 << 20;
+
     private static final int DEFAULT_REQUEST_BYTES = 3 << 19;
 
     /** Concurrent JSON requests of the maximum size each hold several copies. */
@@ -30,12 +32,17 @@ public record Heap(long bytes) {
     }
 
     /**
-     * The largest v3 request that this member supports: it must fit a Raft log entry, and the heap must hold the copies made while it
+     * The largest v3 request that this member supports: the heap must hold the copies made while it
      * is parsed, replicated and applied. Never below etcd's default.
      */
     public int maxRequestBytes() {
         return Math.clamp(
                 (bytes - LEAST_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
+    }
+
+    /** The {@code -Xmx} in MiB that supports requests of this size; an eighth is added for what the garbage collector reserves. */
+    public static long xmxMebibytesFor(int requestBytes) {
+        return mebibytes((LEAST_BYTES + (long) HEAP_BYTES_PER_REQUEST_BYTE * requestBytes) / 8 * 9);
     }
 
     /**

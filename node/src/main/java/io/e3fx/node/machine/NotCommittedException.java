@@ -2,6 +2,9 @@ package io.e3fx.node.machine;
 
 /** The command was not done and never will be: to try again is safe. */
 public final class NotCommittedException extends Exception {
+    /** The start of the message for a command above the limit of another member, whose ID follows. */
+    public static final String TOO_LARGE = "etcdserver: request is too large for member ";
+
     private static final long serialVersionUID = 1L;
 
     public NotCommittedException(String message) {

@@ -49,6 +49,15 @@ final class PeerConnection implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
     record Message(byte kind, long call, byte[] content) {}
 
+    /** The other side sent a message above this member's limit. */
+    static final class TooLongException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException(int bytes) {
+            super("a message of " + bytes + " bytes");
+        }
+    }
+
     /**
      * Takes over a connection.
      *
@@ -70,7 +79,10 @@ final class PeerConnection implements AutoCloseable {
      */
     Message read() throws IOException {
         int length = in.readInt() - HEADER;
-        if (length < 0 || length > mostBytes) {
+        if (length > mostBytes) {
+            throw new TooLongException(length);
+        }
+        if (length < 0) {
             throw new IOException("a message of " + length + " bytes");
         }
         byte kind = in.readByte();

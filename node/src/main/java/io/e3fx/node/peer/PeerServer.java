@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ public final class PeerServer implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    private final AtomicBoolean hasReportedTooLong = new AtomicBoolean();
     private final List<InetSocketAddress> listen;
     private final PeerSockets sockets;
     private final Optional<Faults> faults;
@@ -135,6 +137,12 @@ public final class PeerServer implements AutoCloseable {
             while (true) {
                 PeerConnection.Message message = wire.read();
                 channel.pass(() -> answer(wire, message));
+            }
+        } catch (PeerConnection.TooLongException e) {
+            if (!hasReportedTooLong.getAndSet(true)) {
+                LOG.warn(
+                        "cannot receive {} from a peer: restart this member with the --max-request-bytes of the others",
+                        e.getMessage());
             }
         } catch (IOException e) {
             LOG.debug("a connection has ended", e);

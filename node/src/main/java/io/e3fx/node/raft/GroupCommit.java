@@ -247,12 +247,14 @@ final class GroupCommit implements AutoCloseable {
 
     /** Sends the batch once; true when a member may have taken it. Returns early when it has landed. */
     private boolean attempt(Flight current, byte[] bytes, long deadline) throws InterruptedException {
+        // A second more for each 4 MiB: sending a large batch again only delays the first one.
+        Duration patience = limits.attempt().plusSeconds(bytes.length >> 22);
         boolean maybeTaken = true;
         try {
             CompletableFuture.anyOf(current.landed, sender.send(bytes))
-                    .get(upTo(limits.attempt(), deadline), TimeUnit.NANOSECONDS);
+                    .get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
             // The leader has it; this member's own apply step is a moment behind.
-            current.landed.get(upTo(limits.attempt(), deadline), TimeUnit.NANOSECONDS);
+            current.landed.get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
             return true;

@@ -96,6 +96,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
      * Builds it; nothing runs before {@link #start}.
      *
      * @param settings this member's part
+     * @param maxRequestBytes the size of the largest v3 request
      * @param listener hears of each step of the state, on the apply thread
      * @param measurements hears of what is done and how long it takes
      * @param clock stamps read barriers, and tells since when a leader is known
@@ -104,12 +105,19 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
      */
     public RaftConsensus(
             RaftSettings settings,
+            int maxRequestBytes,
             StateListener listener,
             Measurements measurements,
             InstantSource clock,
             TerminationListener terminationListener)
             throws IOException {
-        this(settings, RaftLimits.of(settings.heap()), listener, measurements, clock, terminationListener);
+        this(settings, limits(settings, maxRequestBytes), listener, measurements, clock, terminationListener);
+    }
+
+    /** Ratis cannot read an entry above its limit, so the limit also covers a log that was written with a higher one. */
+    private static RaftLimits limits(RaftSettings settings, int maxRequestBytes) throws IOException {
+        int storedBytes = LogFiles.in(settings.storage().log()).maxFileBytes();
+        return RaftLimits.of(settings.heap(), Math.max(RaftLimits.entryBytesFor(maxRequestBytes), storedBytes));
     }
 
     RaftConsensus(
@@ -255,7 +263,24 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
     @Override
     public <R> CompletableFuture<Committed<R>> propose(Command<R> command) {
-        return commits.propose(command);
+        int entryBytes = RaftLimits.entryBytesFor(command.bytes());
+        return entryBytes == RaftLimits.MIN_ENTRY_BYTES
+                ? commits.propose(command)
+                : checkPeersAccept(entryBytes).thenCompose(_ -> commits.propose(command));
+    }
+
+    /** A member cannot receive the log beyond an entry above its own limit, so such an entry is not proposed. */
+    private CompletableFuture<Void> checkPeersAccept(int entryBytes) {
+        return CompletableFuture.allOf(applied().state().membership().members().stream()
+                .map(ClusterMember::id)
+                .filter(member -> !member.equals(self))
+                .map(member -> links.rejectsEntry(member, entryBytes)
+                        .thenCompose(rejects -> rejects
+                                ? CompletableFuture.failedFuture(
+                                        new NotCommittedException(NotCommittedException.TOO_LARGE + member
+                                                + ": raise its --max-request-bytes, and its heap if it warns"))
+                                : CompletableFuture.completedFuture(null)))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param batchCommands how many commands go into one entry: more gained nothing in measurements
  * @param batchBytes how large the commands of one entry may get together; a single command may be larger, up to the longest
- *     body that the HTTP front accepts (10 MiB)
+ *     request that an API accepts
  * @param entryBytes how large an entry may get: one command of the largest size and its frame
  * @param cachedBytes how much of the newest entries is kept in memory, for followers that are a little behind
  * @param keptEntries how many entries before the snapshot are kept for followers that are a little behind
@@ -30,7 +30,8 @@ record RaftLimits(
         Duration attempt,
         Duration retryPause,
         MembershipLimits members) {
-    private static final int ENTRY_BYTES = 12 << 20;
+    /** The entry size that every member supports, whatever its flags and its release. */
+    static final int MIN_ENTRY_BYTES = 12 << 20;
 
     /**
      * How large a file of the log is. Ratis deletes whole files behind the snapshot, and a member that starts reads the files
@@ -41,17 +42,26 @@ record RaftLimits(
     /** One part in so many of the heap is for the newest entries of the log, and as much for waiting commands. */
     private static final int PART = 16;
 
-    /** The limits of a member with this heap. */
-    static RaftLimits of(Heap heap) {
+    /** The entry size that a command of {@code commandBytes} needs, with its framing. */
+    static int entryBytesFor(int commandBytes) {
+        return Math.max(MIN_ENTRY_BYTES, commandBytes + commandBytes / 5);
+    }
+
+    /**
+     * The limits of a member with this heap.
+     *
+     * @param entryBytes at least {@link #MIN_ENTRY_BYTES}; Ratis allocates a write buffer of this size at the start
+     */
+    static RaftLimits of(Heap heap, int entryBytes) {
         long part = heap.bytes() / PART;
         return new RaftLimits(
                 512,
                 1 << 20,
-                ENTRY_BYTES,
-                Math.clamp(part, ENTRY_BYTES + (1 << 20), 32 << 20),
+                entryBytes,
+                Math.max(entryBytes + (1 << 20), (int) Math.min(part, 32 << 20)),
                 1000,
                 20_000,
-                Math.min(part, 64L << 20),
+                Math.min(part, Math.max(64L << 20, 2L * entryBytes)),
                 Duration.ofSeconds(2),
                 Duration.ofMillis(20),
                 MembershipLimits.DEFAULT);

@@ -22,8 +22,11 @@ class HeapTest {
     }
 
     @Test
-    void requestLimitIsTenMebibytesUnlessTheHeapIsSmall() {
-        assertThat(heap.maxRequestBytes()).isEqualTo(10 * MIB);
+    void requestLimitGrowsWithTheHeap() {
+        assertThat(new Heap(1L << 40).maxRequestBytes()).isEqualTo(512 * MIB);
+        assertThat(new Heap(Heap.xmxMebibytesFor(100_000_000) * MIB / 10 * 9).maxRequestBytes())
+                .isBetween(100_000_000, 105_000_000);
+        assertThat(heap.maxRequestBytes()).isEqualTo(21 * MIB / 2);
         assertThat(new Heap(176 * MIB).maxRequestBytes()).isEqualTo(4 * MIB);
         assertThat(new Heap(64 * MIB).maxRequestBytes()).isEqualTo(3 * MIB / 2);
     }

@@ -14,7 +14,7 @@ class RaftLimitsTest {
     @ParameterizedTest
     @ValueSource(longs = {48, 64, 384, 1024, 8192})
     void entryFitsIntoWhatIsKeptOfTheLogWithAnyHeap(long mebibytes) {
-        RaftLimits limits = RaftLimits.of(new Heap(mebibytes * MIB));
+        RaftLimits limits = RaftLimits.of(new Heap(mebibytes * MIB), RaftLimits.MIN_ENTRY_BYTES);
 
         assertThat(limits.entryBytes()).isEqualTo(12 * MIB);
         assertThat(limits.cachedBytes()).isGreaterThan(limits.entryBytes());
@@ -24,8 +24,8 @@ class RaftLimitsTest {
 
     @Test
     void smallHeapKeepsLessOfTheLogAndLetsLessWait() {
-        RaftLimits small = RaftLimits.of(new Heap(64 * MIB));
-        RaftLimits large = RaftLimits.of(new Heap(8192 * MIB));
+        RaftLimits small = RaftLimits.of(new Heap(64 * MIB), RaftLimits.MIN_ENTRY_BYTES);
+        RaftLimits large = RaftLimits.of(new Heap(8192 * MIB), RaftLimits.MIN_ENTRY_BYTES);
 
         assertThat(small.cachedBytes()).isEqualTo(13 * MIB);
         assertThat(small.waitingBytes()).isEqualTo(4 * MIB);

@@ -6,7 +6,7 @@ import java.time.Duration;
  * Bounds of the client side that are the same for all APIs.
  *
  * @param bodyBytes how much of bodies is held at a time by all connections together, the first 8 KiB of each aside: an eighth
- *     of the heap, and always three of the longest; beyond that a request is refused
+ *     of the heap, and at least 16 MiB for the longest v2 form; beyond that a request is refused
  * @param head the request line and headers
  * @param idle how long a connection may be silent between requests or while it does not take an answer; watches may be silent
  *     for ever
@@ -15,7 +15,7 @@ import java.time.Duration;
 public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc) {
     /** The limits of a member. */
     public static final ApiLimits DEFAULT = new ApiLimits(
-            Math.max(32L << 20, Runtime.getRuntime().maxMemory() / 8),
+            Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8),
             new Head(4096, 64 << 10),
             Duration.ofMinutes(5),
             new RpcLimits(2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000, 100_000));

@@ -5,7 +5,9 @@ import java.util.Arrays;
 
 /** Messages as JSON, one behind the other, as etcd's gateway reads them. Confined to the turns of its call. */
 final class JsonMessages<Q extends Message> {
-    private final byte[] text;
+    private static final int MAX_COPIED_REST_BYTES = 1024;
+
+    private byte[] text;
     private final Q empty;
     private int at;
 
@@ -27,7 +29,12 @@ final class JsonMessages<Q extends Message> {
             int start = at;
             at = GoSyntax.end(text, start);
             Message.Builder message = empty.newBuilderForType();
-            JsonReader.read(Arrays.copyOfRange(text, start, at), message);
+            JsonReader.read(start == 0 && at == text.length ? text : Arrays.copyOfRange(text, start, at), message);
+            if (text.length - at <= MAX_COPIED_REST_BYTES) {
+                // The call may wait long for its response; it must not keep a large body alive.
+                text = Arrays.copyOfRange(text, at, text.length);
+                at = 0;
+            }
             return new CallWire.Heard.Message<>((Q) message.build());
         } catch (GoSyntax.WrongException | JsonReader.MismatchException e) {
             return new CallWire.Heard.Refused<>(

@@ -11,16 +11,19 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -28,7 +31,12 @@ import tools.jackson.core.json.JsonFactory;
  * json-wrong-types, json-numbers). Confined to one thread.
  */
 final class JsonReader {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** The request limit bounds the text already. */
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     /** The greatest depth, as that of protobuf's own form. */
     private static final int DEPTH = 100;
@@ -131,7 +139,7 @@ final class JsonReader {
         Optional<Object> read = switch (field.getJavaType()) {
             case BOOLEAN -> token.isBoolean() ? Optional.of(parser.getBooleanValue()) : Optional.empty();
             case STRING -> token == JsonToken.VALUE_STRING ? Optional.of(parser.getString()) : Optional.empty();
-            case BYTE_STRING -> token == JsonToken.VALUE_STRING ? bytes(parser.getString()) : Optional.empty();
+            case BYTE_STRING -> token == JsonToken.VALUE_STRING ? bytes() : Optional.empty();
             case INT -> integer(field).map(BigInteger::intValue);
             case LONG -> integer(field).map(BigInteger::longValue);
             case ENUM -> integer(field).map(number -> constant(field, number));
@@ -152,12 +160,22 @@ final class JsonReader {
         return field.getEnumType().findValueByNumberCreatingIfUnknown(number.intValue());
     }
 
-    private static Optional<Object> bytes(String base64) {
-        boolean isForUrls = base64.contains("-") || base64.contains("_");
+    /** Decodes from the text itself unless the string has escapes: the parser would make several copies of a large value. */
+    private Optional<Object> bytes() {
+        int start = position() + 1;
+        int end = start;
+        while (text[end] != '"' && text[end] != '\\') {
+            end++;
+        }
+        ByteBuffer base64 = text[end] == '"'
+                ? ByteBuffer.wrap(text, start, end - start)
+                : ByteBuffer.wrap(parser.getString().getBytes(ISO_8859_1));
+        boolean isForUrls = IntStream.range(base64.position(), base64.limit())
+                .anyMatch(i -> base64.get(i) == '-' || base64.get(i) == '_');
         Base64.Decoder decoder = isForUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
         try {
-            byte[] decoded = decoder.decode(base64.getBytes(ISO_8859_1));
-            return Optional.of(UnsafeByteOperations.unsafeWrap(decoded));
+            ByteBuffer decoded = decoder.decode(base64);
+            return Optional.of(UnsafeByteOperations.unsafeWrap(decoded.array(), 0, decoded.limit()));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

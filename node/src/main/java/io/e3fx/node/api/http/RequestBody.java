@@ -116,7 +116,9 @@ public final class RequestBody implements Invocable.Task {
             return Result.TOO_LONG;
         }
         if (more > body.length - length) {
-            int larger = Math.min(bounds.bytes(), Math.max(length + more, 2 * body.length));
+            long announced = exchange.request().getLength();
+            long wanted = announced < 0 ? 2L * body.length : Math.min(announced, 2L * body.length);
+            int larger = Math.clamp(wanted, length + more, bounds.bytes());
             long uncounted = larger > FIRST_BYTES ? larger - taken : 0;
             if (!memory.take(uncounted)) {
                 return Result.NO_ROOM;

@@ -75,6 +75,14 @@ final class Statuses {
             return new CallStatus(endangered, message);
         }
         switch (cause) {
+            case NotCommittedException _
+            when message.startsWith(NotCommittedException.TOO_LARGE) -> {
+                return new CallStatus(StatusCode.INVALID_ARGUMENT, message);
+            }
+            case NotCommittedException _
+            when message.equals(BUSY.message()) -> {
+                return BUSY;
+            }
             case NotCommittedException e -> LOG.debug("not committed: {}", e.getMessage());
             case RejectedExecutionException _ -> {
                 return BUSY;

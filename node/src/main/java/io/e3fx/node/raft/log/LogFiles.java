@@ -63,6 +63,15 @@ public record LogFiles(Path folder, List<LogFile> all) {
         }
     }
 
+    /** The size of the largest file, which no entry exceeds; 0 without files. */
+    public int maxFileBytes() throws IOException {
+        long maxBytes = 0;
+        for (LogFile file : all) {
+            maxBytes = Math.max(maxBytes, Files.size(file.path()));
+        }
+        return Math.toIntExact(maxBytes);
+    }
+
     /** The file that Ratis goes on with. */
     Optional<LogFile> open() {
         return all.isEmpty() || !all.getLast().isOpen() ? Optional.empty() : Optional.of(all.getLast());

@@ -143,6 +143,7 @@ public final class PeerCallHandler implements PeerServer.Service {
                 leader.leases().renew(numberOfCluster(content)).thenApply(PeerCallHandler::time);
             case PeerCalls.LEASE_TIME_LEFT ->
                 leader.leases().left(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+            case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(mostBatchBytes));
             case PeerCalls.TELL -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
             default -> throw refused("no call of this version: " + kind);
         };

@@ -45,5 +45,8 @@ public final class PeerCalls {
     /** Nothing, answered with {@link io.e3fx.node.machine.ClusterInfo}: for a process that is no member yet. */
     public static final int TELL = 12;
 
+    /** Nothing, answered with the eight bytes of the largest entry size that the member accepts. */
+    static final int MAX_ENTRY_BYTES = 13;
+
     private PeerCalls() {}
 }

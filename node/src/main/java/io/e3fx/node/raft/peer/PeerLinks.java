@@ -87,6 +87,17 @@ public final class PeerLinks implements AutoCloseable {
                 .thenApply(View::of);
     }
 
+    /**
+     * Whether a member is known not to accept an entry of this size. A release that rejects the call supports no large entries;
+     * nothing is known of a member that cannot be reached.
+     */
+    public CompletableFuture<Boolean> rejectsEntry(MemberId member, int entryBytes) {
+        return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attempt)
+                .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong() < entryBytes)
+                .exceptionally(failure -> failure.getCause() instanceof PeerException told
+                        && told.reason() == PeerException.Reason.REFUSED);
+    }
+
     /** Asks a member for its term. */
     public CompletableFuture<Term> term(MemberId of, Introduction introduction, Duration most) {
         return call(of, PeerCalls.TERM, introduction.toBytes(), most).thenApply(Term::of);

@@ -1,0 +1,107 @@
+package io.e3fx.node;
+
+import static io.e3fx.node.StartedNode.freeUrl;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.PutResponse;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.node.api.http.GrpcClient;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests above the 12 MiB of a log entry that every member supports. */
+@Timeout(180)
+class LargeRequestsTest {
+    private static final String RAISED = "--max-request-bytes=" + (16 << 20);
+    private static final String DEFAULT = "--max-request-bytes=" + (3 << 19);
+    private static final ByteString VALUE = randomBytes(15 << 20);
+
+    private final List<String> peerUrls = List.of(freeUrl(), freeUrl());
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void areReplicatedFromEitherMemberAndSurviveARestartWithTheDefaultLimit() throws Exception {
+        try (StartedNode one = start(0, RAISED);
+                StartedNode two = start(1, RAISED)) {
+            put(one.awaitReady(), "a", VALUE);
+            String json =
+                    "{\"key\":\"Yg==\",\"value\":\"" + Base64.getEncoder().encodeToString(VALUE.toByteArray()) + "\"}";
+            assertThat(two.awaitReady().post("/v3/kv/put", json).body()).contains("\"header\"");
+            assertThatThrownBy(() -> put(one, "c", randomBytes(16 << 20))).hasMessageContaining("request is too large");
+        }
+
+        try (StartedNode one = start(0, DEFAULT);
+                StartedNode two = start(1, DEFAULT)) {
+            assertThat(get(one.awaitReady(), "b").equals(VALUE)).isTrue();
+            assertThat(get(two.awaitReady(), "a").equals(VALUE)).isTrue();
+        }
+    }
+
+    @Test
+    void areRejectedWhileAnotherMemberHasALowerLimit() throws Exception {
+        try (StartedNode one = start(0, RAISED);
+                StartedNode two = start(1, DEFAULT)) {
+            one.awaitReady();
+            two.awaitReady();
+
+            assertThatThrownBy(() -> put(one, "a", VALUE)).hasMessageContaining("raise its --max-request-bytes");
+
+            put(one, "a", VALUE.substring(0, 2 << 20));
+            assertThat(get(two, "a").size()).isEqualTo(2 << 20);
+        }
+    }
+
+    private StartedNode start(int member, String limit) throws Exception {
+        String clients = freeUrl();
+        return new StartedNode(
+                List.of(
+                        limit,
+                        "--name=m" + member,
+                        "--data-dir=" + folder.resolve("m" + member),
+                        "--initial-cluster=m0=" + peerUrls.get(0) + ",m1=" + peerUrls.get(1),
+                        "--initial-advertise-peer-urls=" + peerUrls.get(member),
+                        "--listen-peer-urls=" + peerUrls.get(member),
+                        "--listen-client-urls=" + clients,
+                        "--advertise-client-urls=" + clients),
+                Map.of());
+    }
+
+    private static void put(StartedNode node, String key, ByteString value) {
+        try (GrpcClient client = new GrpcClient(node.port())) {
+            PutRequest request = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setValue(value)
+                    .build();
+            client.unary("etcdserverpb.KV/Put", request, PutResponse.getDefaultInstance());
+        }
+    }
+
+    private static ByteString get(StartedNode node, String key) {
+        try (GrpcClient client = new GrpcClient(node.port())) {
+            RangeRequest request = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .build();
+            return client.unary("etcdserverpb.KV/Range", request, RangeResponse.getDefaultInstance())
+                    .getKvs(0)
+                    .getValue();
+        }
+    }
+
+    private static ByteString randomBytes(int count) {
+        byte[] bytes = new byte[count];
+        new Random(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
+    }
+}

@@ -189,6 +189,8 @@ final class Node implements AutoCloseable {
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, v3);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
+        // The first step of a stop.
+        opened.push(consensus::prepareToStop);
     }
 
     private static int maxRequestBytes(long configuredBytes, Heap heap) {

@@ -83,6 +83,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private final QuorumReads reads;
     private final KnownLeader leaderWatch;
     private final InstantSource clock;
+    private final RaftSettings.Timing timing;
     private final RaftAdministration administration;
     private final MembershipMonitor members;
     private final Lessor lessor;
@@ -131,6 +132,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.self = settings.self().member();
         this.terminationListener = terminationListener;
         this.clock = clock;
+        this.timing = settings.timing();
         State founding = State.founding(settings.cluster().founders().membership());
         ClusterId clusterId = founding.membership().clusterId();
         this.groupId = RaftGroupId.valueOf(new UUID(clusterId.value(), clusterId.value()));
@@ -302,6 +304,19 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         };
         Optional<MemberId> leader = Optional.ofNullable(info.getLeaderId()).flatMap(RatisPeers::memberId);
         return new Leadership(role, leader, leaderWatch.since(leader), info.getCurrentTerm());
+    }
+
+    /**
+     * Prepares a graceful stop: this member is no longer chosen as the successor of a stopping leader, and if it leads, it
+     * transfers the leadership. Blocks for at most two election timeouts.
+     */
+    public void prepareToStop() {
+        members.markStopping();
+        try {
+            new ShutdownTransfer(administration, reads::term, timing).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

@@ -70,6 +70,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
+    private volatile boolean isStopping;
     private volatile boolean isAdmitted;
     private long leavesAtNanos;
     private boolean isLeaving;
@@ -162,6 +163,11 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         WriterShutdown.of(thread, limits.lastLook());
         parts.known().learn(parts.consensus().applied());
         parts.known().save();
+    }
+
+    /** Fails requests for the term from now on, which shows a stopping leader that this member cannot succeed it. */
+    public void markStopping() {
+        isStopping = true;
     }
 
     /** Whether this member may ask for votes. */
@@ -307,6 +313,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     @Override
     public Term term() {
+        if (isStopping) {
+            throw new IllegalStateException("this member is stopping");
+        }
         return new Term(self.member(), self.data(), parts.control().term());
     }
 

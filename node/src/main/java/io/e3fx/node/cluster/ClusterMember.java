@@ -29,7 +29,7 @@ public record ClusterMember(
     public enum Standing {
         /** A member that votes once it has caught up. */
         VOTER,
-        /** A member that does not take part until it is promoted, and counts for no quorum. */
+        /** A member that receives the log, but counts for no quorum until it is promoted. */
         LEARNER
     }
 

@@ -146,7 +146,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
                 id,
                 member -> member.isLearner()
                         ? standing(id, ClusterMember.Standing.VOTER)
-                        : new Change.Refused(Problem.NO_LEARNER_IN_SYNC));
+                        : new Change.Refused(Problem.NOT_LEARNER));
     }
 
     private Change standing(MemberId id, ClusterMember.Standing standing) {
@@ -288,7 +288,9 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         LAST_MEMBER,
         /** There is a learner already. */
         TOO_MANY_LEARNERS,
-        /** The member to promote is no learner, or does not answer. */
+        /** The member to promote is no learner. */
+        NOT_LEARNER,
+        /** The member to promote has not caught up with the log, or does not respond. */
         NO_LEARNER_IN_SYNC
     }
 }

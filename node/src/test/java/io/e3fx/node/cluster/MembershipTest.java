@@ -131,7 +131,7 @@ class MembershipTest {
         assertThat(with.member(FOURTH).map(ClusterMember::isLearner)).contains(true);
         assertThat(with.voters()).isEqualTo(three.members());
         assertRefused(with.addLearner(new MemberId(5), urls("http://h:2")), Problem.TOO_MANY_LEARNERS);
-        assertRefused(with.promote(ETCD1), Problem.NO_LEARNER_IN_SYNC);
+        assertRefused(with.promote(ETCD1), Problem.NOT_LEARNER);
         assertThat(done(with.promote(FOURTH))).isEqualTo(done(three.add(FOURTH, urls("http://h:1"))));
         assertRefused(three.addLearner(FOURTH, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
     }

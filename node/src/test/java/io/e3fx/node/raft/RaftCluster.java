@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.e3fx.node.FreePorts;
 import io.e3fx.node.cluster.ClusterId;
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.Founders;
 import io.e3fx.node.cluster.MemberId;
@@ -54,7 +55,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.ProtoUtils;
 
 /** Several members in this process, with real peer ports and real files. */
 public final class RaftCluster implements AutoCloseable {
@@ -165,6 +174,15 @@ public final class RaftCluster implements AutoCloseable {
         return id;
     }
 
+    /** Adds a learner that is not started. */
+    MemberId addLearner(MemberId through) throws Exception {
+        MemberUrl url = freeUrl();
+        MemberId id = MemberId.added(List.of(url), NOW);
+        assertNoted(change(through, new Command.AddLearner(id, List.of(url), NOW)));
+        urls.put(id, url);
+        return id;
+    }
+
     void remove(MemberId through, MemberId id) throws Exception {
         assertNoted(change(through, new Command.RemoveMember(id, NOW)));
     }
@@ -210,6 +228,44 @@ public final class RaftCluster implements AutoCloseable {
         return division(id).getRaftConf().getCurrentPeers().stream()
                 .map(peer -> RatisPeers.memberId(peer.getId()).orElseThrow())
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Starts a member while no other runs, appends the first entry of a change of the configuration to its log as a leader of
+     * {@code term} would, and stops it again. It stands for a stop in the milliseconds between the two entries of a change.
+     */
+    void interruptChange(MemberId id, MemberId leader, long term, Set<MemberId> from, Set<MemberId> to)
+            throws Exception {
+        start(id);
+        RaftServer.Division division = division(id);
+        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+        AppendEntriesRequestProto request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(RatisPeers.peerId(leader).toByteString())
+                        .setReplyId(division.getId().toByteString())
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                division.getGroup().getGroupId())))
+                .setLeaderTerm(term)
+                .setPreviousLog(last.toProto())
+                .addEntries(LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(last.getIndex() + 1)
+                        .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                                .addAllOldPeers(peers(from))
+                                .addAllPeers(peers(to))))
+                .build();
+        AppendEntriesReplyProto reply = division.getRaftServer().appendEntries(request);
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
+            throw new AssertionError("not appended: " + reply);
+        }
+        stop(id);
+    }
+
+    private List<RaftPeerProto> peers(Set<MemberId> ids) {
+        return ids.stream()
+                .map(id -> RatisPeers.peer(ClusterMember.unstarted(id, "", List.of(urls.get(id))))
+                        .getRaftPeerProto())
+                .toList();
     }
 
     public void awaitVoters(MemberId... ids) {

@@ -14,11 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that come, move and go, with Ratis' votes behind them. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
@@ -132,15 +135,13 @@ class RaftMembershipTest {
         }
     }
 
-    /**
-     * The removed member's own vote is needed for its removal, wherever it is. It leads here, and hands over first; so both
-     * stop before Ratis has begun to change the voters ({@code docs/ratis.md} tells what happens then).
-     */
-    @Test
-    void aPairThatStopsInTheMiddleOfARemovalGoesOnWhenBothAreBack() throws Exception {
+    /** The removed member's own vote is needed for its removal, wherever it is. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPairThatStopsInTheMiddleOfARemovalGoesOnWhenBothAreBack(boolean removesLeader) throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
-            MemberId removed = cluster.leader();
-            MemberId staying = cluster.follower();
+            MemberId removed = removesLeader ? cluster.leader() : cluster.follower();
+            MemberId staying = removesLeader ? cluster.follower() : cluster.leader();
             var _ = cluster.member(removed).propose(new Command.RemoveMember(removed, RaftCluster.NOW));
             RaftCluster.await(
                     "it is known",
@@ -159,6 +160,40 @@ class RaftMembershipTest {
             cluster.set(staying, "/a", "1");
             assertThat(cluster.voters(staying)).containsExactly(staying);
             assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberThatRestartsWhileItLosesItsVoteStillGrantsIt() throws Exception {
+        try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
+            MemberId staying = cluster.leader();
+            MemberId leaving = cluster.follower();
+            cluster.awaitNewestFormat();
+            cluster.set(leaving, "/a", "1");
+            cluster.stopAll();
+            cluster.interruptChange(staying, leaving, 100, Set.of(staying, leaving), Set.of(staying));
+            cluster.interruptChange(leaving, staying, 100, Set.of(staying, leaving), Set.of(staying));
+
+            cluster.start(leaving);
+            cluster.start(staying);
+            cluster.set(cluster.leader(), "/a", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** After a restart no configuration is known to be committed. */
+    @Test
+    void aMemberThatJoinedCampaignsAfterARestartWithoutASnapshot() throws Exception {
+        try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
+            MemberId founder = cluster.leader();
+            MemberId joined = cluster.add(founder);
+            cluster.join(joined, founder);
+            cluster.awaitVoters(founder, joined);
+            cluster.remove(joined, founder);
+            cluster.stopAll();
+
+            cluster.start(joined);
+            assertThat(cluster.leader()).isEqualTo(joined);
         }
     }
 
@@ -361,7 +396,7 @@ class RaftMembershipTest {
     }
 
     /** Starts a cluster whose members are on record with their data directories, as processes are soon after their start. */
-    private static RaftCluster running(Path folder, int members, long snapshotEntries) throws Exception {
+    static RaftCluster running(Path folder, int members, long snapshotEntries) throws Exception {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
         cluster.startAll();
         for (MemberId id : cluster.ids()) {

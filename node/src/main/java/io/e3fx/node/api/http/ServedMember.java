@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http;
 
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.Consensus;
@@ -27,6 +28,17 @@ public record ServedMember(
         InstantSource clock) {
     /** The release of etcd that a member says it is. */
     public static final String ETCD_VERSION = "3.5.30";
+
+    /** Whether this member is a learner, as far as it has applied the log. */
+    public boolean isLearner() {
+        return consensus
+                .applied()
+                .state()
+                .membership()
+                .member(self.id())
+                .filter(ClusterMember::isLearner)
+                .isPresent();
+    }
 
     /**
      * The identity of a member.

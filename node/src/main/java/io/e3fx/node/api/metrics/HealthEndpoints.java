@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.Readiness;
+import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Consensus;
@@ -23,12 +24,14 @@ final class HealthEndpoints {
     /** How long a quorum may take to answer: as etcd's. */
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(1);
 
+    private final ServedMember member;
     private final Consensus consensus;
     private final Readiness readiness;
 
-    HealthEndpoints(Consensus consensus, Readiness readiness) {
-        this.consensus = consensus;
-        this.readiness = readiness;
+    HealthEndpoints(ServedMember member) {
+        this.member = member;
+        this.consensus = member.consensus();
+        this.readiness = member.readiness();
     }
 
     /** A line of what was looked at; why it failed is empty when it is well. */
@@ -74,7 +77,9 @@ final class HealthEndpoints {
                 .filter(alarm -> alarm.equals(Alarm.Kind.CORRUPT.name()))
                 .findFirst()
                 .map(alarm -> "alarm activated: " + alarm);
-        List<Check> checks = List.of(new Check("data_corruption", corruption), ownRead());
+        Optional<String> learner = member.isLearner() ? Optional.of("not supported for learner") : Optional.empty();
+        List<Check> checks =
+                List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), ownRead());
         exchange.whenDone(
                 quorum(),
                 _ -> answer(exchange, query, with(checks, Optional.empty())),

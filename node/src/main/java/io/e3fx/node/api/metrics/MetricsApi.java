@@ -20,7 +20,7 @@ public final class MetricsApi implements Api {
      */
     public MetricsApi(ServedMember member, IntSupplier watchers) {
         version = new VersionEndpoint(member.consensus());
-        health = new HealthEndpoints(member.consensus(), member.readiness());
+        health = new HealthEndpoints(member);
         metrics = new MetricsEndpoint(member, watchers);
         debugVars = new DebugVars(member);
     }

@@ -149,7 +149,7 @@ final class MembersEndpoint {
                     exchange.answerMessage(500, SERVER_ERROR);
                 }
             }
-            case OTHER_DATA, LAST_MEMBER, TOO_MANY_LEARNERS, NO_LEARNER_IN_SYNC ->
+            case OTHER_DATA, LAST_MEMBER, TOO_MANY_LEARNERS, NOT_LEARNER, NO_LEARNER_IN_SYNC ->
                 exchange.answerMessage(500, SERVER_ERROR);
         }
     }

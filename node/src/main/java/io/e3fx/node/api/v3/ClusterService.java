@@ -29,10 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * etcd's service Cluster: the members. An added member gets its vote when it has caught up, and counts for no quorum before.
- * So a learner gets the data only once it is promoted, which can be done as soon as it runs.
- */
+/** etcd's service Cluster: the members. An added member gets its vote when it has caught up, and counts for no quorum before. */
 final class ClusterService {
     private static final String SERVICE = "/etcdserverpb.Cluster/";
     private static final CallStatus BAD_URLS =
@@ -178,6 +175,7 @@ final class ClusterService {
             case ID_EXISTS -> refused("member ID already exist");
             case PEER_URL_EXISTS -> refused("Peer URLs already exists");
             case TOO_MANY_LEARNERS -> refused("too many learner members in cluster");
+            case NOT_LEARNER -> refused("can only promote a learner member");
             case NO_LEARNER_IN_SYNC -> refused("can only promote a learner member which is in sync with leader");
             case LAST_MEMBER, OTHER_DATA -> refused("re-configuration failed due to not enough started members");
         };

@@ -112,6 +112,7 @@ final class MaintenanceService {
                             .setRaftIndex(
                                     member.administration().details().log().committed())
                             .setRaftTerm(leadership.raftTerm())
+                            .setIsLearner(member.isLearner())
                             .setRaftAppliedIndex(applied.raftIndex());
                     leadership.leader().ifPresent(leader -> message.setLeader(leader.value()));
                     if (leadership.leader().isEmpty()) {
@@ -231,7 +232,11 @@ final class MaintenanceService {
             responder.refuse(NOT_LEADER);
             return;
         }
-        if (applied.state().membership().member(target).isEmpty()) {
+        if (applied.state()
+                .membership()
+                .member(target)
+                .filter(found -> !found.isLearner())
+                .isEmpty()) {
             responder.refuse(BAD_TRANSFEREE);
             return;
         }

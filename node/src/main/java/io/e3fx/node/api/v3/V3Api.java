@@ -49,6 +49,9 @@ public final class V3Api {
         methods.addAll(new LeaseService(context, leases, limits).methods());
         methods.addAll(new LockService(waiting).methods());
         methods.addAll(new ElectionService(waiting).methods());
-        return methods.stream().<Rpc<?, ?>>map(leader::enforcedOn).toList();
+        LearnerRestriction learner = new LearnerRestriction(member);
+        return methods.stream()
+                .<Rpc<?, ?>>map(method -> learner.enforcedOn(leader.enforcedOn(method)))
+                .toList();
     }
 }

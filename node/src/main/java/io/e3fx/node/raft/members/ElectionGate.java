@@ -21,6 +21,9 @@ final class ElectionGate {
         /** The voters of this moment. */
         VoterConfiguration configuration();
 
+        /** Whether the configuration comes from the log, and is not the one that this member assumes at its first start. */
+        boolean isConfigurationFromLog();
+
         /** Lets this member stand for election or not. Fails while Ratis does not take part yet, or no longer. */
         CompletableFuture<Void> setElections(Position position);
     }
@@ -47,16 +50,22 @@ final class ElectionGate {
     }
 
     /**
-     * Whether this member may not ask for votes. Ratis takes part before it can be told so, and a voter that is asked by a
-     * member without a vote tells that member to end; so the transport holds such questions back. Thread-safe.
+     * Whether this member may not ask for votes. Ratis takes part before it can be told so, so the transport holds such
+     * requests back. Thread-safe.
      */
     boolean isClosed() {
         return position == Position.CLOSED;
     }
 
+    /** Records that elections were paused in Ratis by other means. */
+    void markClosed() {
+        position = Position.CLOSED;
+        isToldOf = true;
+    }
+
     /** Looks at the configuration, and tells Ratis when the position has changed. */
     void tick() {
-        Position wanted = wanted(ratis.configuration());
+        Position wanted = wanted();
         if (wanted != position) {
             position = wanted;
             isToldOf = false;
@@ -71,12 +80,16 @@ final class ElectionGate {
         telling = ratis.setElections(position);
     }
 
-    /** Opens only with a committed configuration, which cannot be taken back; closes with any. */
-    private Position wanted(VoterConfiguration configuration) {
-        boolean isIn = configuration.current().contains(self);
+    /**
+     * An uncommitted configuration counts: after a restart none is known to be committed, and this member may be the only one
+     * whose log is long enough to win.
+     */
+    private Position wanted() {
+        boolean isFromLog = ratis.isConfigurationFromLog();
+        boolean isIn = ratis.configuration().current().contains(self);
         return switch (position) {
             case OPEN -> isIn ? Position.OPEN : Position.CLOSED;
-            case CLOSED -> isIn && configuration.isCommitted() ? Position.OPEN : Position.CLOSED;
+            case CLOSED -> isIn && isFromLog ? Position.OPEN : Position.CLOSED;
         };
     }
 }

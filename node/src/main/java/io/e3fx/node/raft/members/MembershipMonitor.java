@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -153,6 +154,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     /** Begins, once Ratis runs. All looks are on a thread of their own, which may end with the first of them. */
     public void start() {
+        if (parts.control().assumeFollowerRole()) {
+            gate.markClosed();
+        }
         var _ = thread.scheduleWithFixedDelay(this::tick, 0, limits.tick().toMillis(), TimeUnit.MILLISECONDS);
         isStarted = true;
     }
@@ -358,6 +362,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         ClusterInfo known = parts.known().newest();
         Verdict verdict = verdict(parts.known(), introduction);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
+        if (!votes.leads()) {
+            // A promotion asks for the progress of this moment, not that of the last look.
+            votes = votes.withRaftIndex(parts.consensus().applied().raftIndex());
+        }
         return new View(
                 self.member(),
                 self.data(),
@@ -426,6 +434,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         @Override
         public boolean isConnectedFor(MemberId member, Duration duration) {
             return introductions.isConnectedFor(member, duration);
+        }
+
+        @Override
+        public OptionalLong appliedRaftIndex(MemberId member) {
+            return introductions.views().stream()
+                    .filter(view -> view.member().equals(member))
+                    .mapToLong(view -> view.votes().raftIndex())
+                    .findAny();
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.e3fx.node.raft.settings.RaftSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,6 +38,9 @@ final class MembershipRequests implements MembershipChanges {
     interface Connections {
         /** Whether a member has answered each time for so long. */
         boolean isConnectedFor(MemberId member, Duration duration);
+
+        /** The last entry that another member has applied; empty if it did not respond to the last call. */
+        OptionalLong appliedRaftIndex(MemberId member);
 
         /** Asks all members anew; completes when this member knows each of them anew. */
         CompletableFuture<Void> askAnew();
@@ -71,7 +75,9 @@ final class MembershipRequests implements MembershipChanges {
         long deadline = nanoTime.getAsLong() + rules.request().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         // A member that has just gone must not count as one that is there.
-        CompletableFuture<Void> asked = isStrict && !(change instanceof Command.MoveMember)
+        boolean isChecked =
+                change instanceof Command.PromoteMember || (isStrict && !(change instanceof Command.MoveMember));
+        CompletableFuture<Void> asked = isChecked
                 ? connections.askAnew().completeOnTimeout(null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
                 : CompletableFuture.completedFuture(null);
         return asked.thenCompose(done -> checked(change, deadline));
@@ -79,12 +85,11 @@ final class MembershipRequests implements MembershipChanges {
 
     private CompletableFuture<Optional<Membership.Problem>> checked(Command.OfMembers change, long deadline) {
         Membership membership = consensus.applied().state().membership();
-        if (change instanceof Command.PromoteMember(var promoted, var _)
-                && membership
-                        .member(promoted)
-                        .filter(member -> !member.isLearner() || !isThere(promoted))
-                        .isPresent()) {
-            return CompletableFuture.completedFuture(Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC));
+        if (change instanceof Command.PromoteMember) {
+            Optional<Membership.Problem> problem = promotionProblem(membership, change.member());
+            if (problem.isPresent()) {
+                return CompletableFuture.completedFuture(problem);
+            }
         }
         Optional<String> refusal = refusal(membership, change);
         if (refusal.isPresent()) {
@@ -96,6 +101,22 @@ final class MembershipRequests implements MembershipChanges {
                                 && committed.outcome().isEmpty()
                         ? settled(change.member(), committed, deadline)
                         : CompletableFuture.completedFuture(committed.outcome()));
+    }
+
+    /** As in etcd, progress is checked first, also for a member that is no learner. */
+    private Optional<Membership.Problem> promotionProblem(Membership membership, MemberId member) {
+        if (membership.member(member).isPresent() && !isInSync(member)) {
+            return Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
+        }
+        return membership.promote(member) instanceof Membership.Change.Refused(var problem)
+                ? Optional.of(problem)
+                : Optional.empty();
+    }
+
+    /** Whether a member has 90 % of the log, which is etcd's threshold. */
+    private boolean isInSync(MemberId member) {
+        long raftIndex = consensus.applied().raftIndex();
+        return member.equals(self) || connections.appliedRaftIndex(member).orElse(-1) >= raftIndex - raftIndex / 10;
     }
 
     private boolean isThere(MemberId member) {

@@ -6,7 +6,6 @@ import io.e3fx.node.raft.peer.LogSenders;
 import io.e3fx.node.raft.peer.RatisPeers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -67,6 +68,11 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return ids;
     }
 
+    /** See {@link FollowerRole#assume}. */
+    boolean assumeFollowerRole() {
+        return FollowerRole.assume(division.get());
+    }
+
     /** The leader, as far as this member knows. */
     public Optional<MemberId> leader() {
         return Optional.ofNullable(division.get().getInfo().getLeaderId()).flatMap(RatisPeers::memberId);
@@ -94,19 +100,52 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     }
 
     @Override
+    public boolean isConfigurationFromLog() {
+        return division.get().getRaftConf().getLogEntryIndex() >= 0;
+    }
+
+    @Override
+    public Set<MemberId> listeners() {
+        return ids(currentListeners());
+    }
+
+    private List<RaftPeer> currentListeners() {
+        return List.copyOf(division.get().getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER));
+    }
+
+    @Override
     public CompletableFuture<Void> addVoter(Set<MemberId> to, ClusterMember newcomer) {
         List<RaftPeer> before = peers(to);
-        List<RaftPeer> after = new ArrayList<>(before);
-        after.add(RatisPeers.peer(newcomer));
-        return setConfiguration(before, after);
+        return setConfiguration(before, with(before, RatisPeers.peer(newcomer)), currentListeners());
     }
 
     @Override
     public CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver) {
         List<RaftPeer> before = peers(from);
-        List<RaftPeer> after = new ArrayList<>(before);
-        after.removeIf(peer -> peer.getId().equals(RatisPeers.peerId(leaver)));
-        return setConfiguration(before, after);
+        return setConfiguration(before, without(before, leaver), currentListeners());
+    }
+
+    @Override
+    public CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner) {
+        RaftPeer listener = RaftPeer.newBuilder(RatisPeers.peer(learner))
+                .setStartupRole(RaftPeerRole.LISTENER)
+                .build();
+        return setConfiguration(peers(voters), peers(voters), with(currentListeners(), listener));
+    }
+
+    @Override
+    public CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener) {
+        return setConfiguration(peers(voters), peers(voters), without(currentListeners(), listener));
+    }
+
+    private static List<RaftPeer> with(List<RaftPeer> peers, RaftPeer added) {
+        return Stream.concat(peers.stream(), Stream.of(added)).toList();
+    }
+
+    private static List<RaftPeer> without(List<RaftPeer> peers, MemberId member) {
+        return peers.stream()
+                .filter(peer -> !peer.getId().equals(RatisPeers.peerId(member)))
+                .toList();
     }
 
     private List<RaftPeer> peers(Set<MemberId> members) {
@@ -117,7 +156,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                 .toList();
     }
 
-    private CompletableFuture<Void> setConfiguration(List<RaftPeer> from, List<RaftPeer> to) {
+    private CompletableFuture<Void> setConfiguration(List<RaftPeer> from, List<RaftPeer> to, List<RaftPeer> listeners) {
         RaftServer.Division here = division.get();
         SetConfigurationRequest request = new SetConfigurationRequest(
                 clientId,
@@ -127,6 +166,8 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                 SetConfigurationRequest.Arguments.newBuilder()
                         .setServersInCurrentConf(from)
                         .setServersInNewConf(to)
+                        .setListenersInCurrentConf(currentListeners())
+                        .setListenersInNewConf(listeners)
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                         .build());
         try {

@@ -27,8 +27,10 @@ import org.slf4j.LoggerFactory;
  *       the new voters alone.
  *   <li>It removes a voter that is no member first, unless no other is left. If that is this member, it hands the leadership
  *       over.
- *   <li>It gives a member that is no learner a vote when the member answers, when the cluster has its data directory on
- *       record, and when Ratis has brought it up to date.
+ *   <li>It gives a member a vote, or makes a learner a listener, when the member answers, when the cluster has its data
+ *       directory on record, and when Ratis has brought it up to date.
+ *   <li>It removes the listener of a promoted learner, and then adds the member like any other voter. Ratis can do both in
+ *       one change, but a leader that is elected during that change fails to start.
  *   <li>It lets this leader step down when it no longer sends to a voter that answers. After sending to a voter failed, Ratis
  *       treats it as a newcomer, and gives it up with the next change that fails; only the next leader sends to it again.
  * </ul>
@@ -60,6 +62,15 @@ final class VoterReconciler {
 
         /** Takes a vote. Completes when that is committed, or fails. */
         CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver);
+
+        /** The members that receive the log without a vote. */
+        Set<MemberId> listeners();
+
+        /** Brings a learner up to date and keeps sending it the log. Completes when that is committed, or fails. */
+        CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner);
+
+        /** Stops sending the log to a listener. Completes when that is committed, or fails. */
+        CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener);
 
         /** The members to which this one sends the log while it leads. */
         Set<MemberId> followers();
@@ -131,26 +142,38 @@ final class VoterReconciler {
         if (step != null) {
             hasten(step, leaving, membership);
         } else if (hasForgotten(configuration)) {
-            log.warn("a voter gets nothing from this leader any more: stepping down");
+            log.warn("a member gets nothing from this leader any more: stepping down");
             begin("stepping down", Optional.empty(), ratis.stepDown());
         } else if (configuration.isSettled()) {
             Set<MemberId> staying = new HashSet<>(configuration.current());
             staying.removeAll(leaving);
+            Optional<MemberId> formerLearner = ratis.listeners().stream()
+                    .filter(id -> membership
+                            .member(id)
+                            .filter(ClusterMember::isLearner)
+                            .isEmpty())
+                    .findAny();
             // When none of the voters stays, another one has to come first.
-            if (leaving.isEmpty() || staying.isEmpty()) {
-                welcome(configuration, membership);
-            } else {
+            if (!leaving.isEmpty() && !staying.isEmpty()) {
                 dismiss(configuration, leaving, staying);
+            } else if (formerLearner.isPresent()) {
+                begin(
+                        "removing the listener " + formerLearner.get(),
+                        Optional.empty(),
+                        ratis.removeListener(configuration.current(), formerLearner.get()));
+            } else {
+                welcome(configuration, membership);
             }
         }
     }
 
     /**
-     * Whether this leader no longer sends to a voter that answers. It waits for a pause first, because the senders change a
+     * Whether this leader no longer sends to a voter or learner that answers. It waits for a pause first, because the senders change a
      * moment after the voters. A voter that is away misses nothing.
      */
     private boolean hasForgotten(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());
+        expected.addAll(ratis.listeners());
         expected.removeIf(voter -> voter.equals(self) || cluster.dataOf(voter).isEmpty());
         boolean isMissing = configuration.isSettled() && !ratis.followers().containsAll(expected);
         if (isMissing && !isForgetting) {
@@ -199,7 +222,9 @@ final class VoterReconciler {
                 .toList();
         for (ClusterMember member : inTurn) {
             Optional<DataId> data = cluster.dataOf(member.id());
-            if (configuration.current().contains(member.id()) || member.isLearner() || data.isEmpty()) {
+            if (configuration.current().contains(member.id())
+                    || ratis.listeners().contains(member.id())
+                    || data.isEmpty()) {
                 continue;
             }
             if (member.data().isEmpty()) {
@@ -207,14 +232,20 @@ final class VoterReconciler {
                 return;
             }
             if (member.data().equals(data)) {
-                lastNewcomer = member.id();
-                log.info("member {} answers: bringing it up to date to let it vote", member.id());
-                begin(
-                        "letting " + member.id() + " vote",
-                        Optional.of(member.id()),
-                        ratis.addVoter(configuration.current(), member));
+                add(configuration.current(), member);
                 return;
             }
+        }
+    }
+
+    private void add(Set<MemberId> voters, ClusterMember member) {
+        lastNewcomer = member.id();
+        if (member.isLearner()) {
+            log.info("learner {} answers: sending it the log", member.id());
+            begin("adding the listener " + member.id(), Optional.of(member.id()), ratis.addListener(voters, member));
+        } else {
+            log.info("member {} answers: bringing it up to date to let it vote", member.id());
+            begin("letting " + member.id() + " vote", Optional.of(member.id()), ratis.addVoter(voters, member));
         }
     }
 

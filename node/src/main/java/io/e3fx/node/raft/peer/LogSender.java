@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -352,8 +353,15 @@ final class LogSender extends LogAppenderBase {
         try {
             var pieces = newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot);
             for (InstallSnapshotRequestProto piece : pieces) {
-                if (!isRunning() || !isTaken(piece)) {
+                if (!isRunning()) {
                     return;
+                }
+                InstallSnapshotReplyProto reply = send(piece);
+                if (!isTaken(reply)) {
+                    return;
+                }
+                if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
+                    break; // Ratis offers the snapshot to every new voter, also to a learner that has caught up.
                 }
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());
@@ -374,12 +382,16 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    private boolean isTaken(InstallSnapshotRequestProto piece)
+    private InstallSnapshotReplyProto send(InstallSnapshotRequestProto piece)
             throws InterruptedException, ExecutionException, InvalidProtocolBufferException {
         getFollower().updateLastRpcSendTime(false);
         CompletableFuture<byte[]> answer = parts.link().call(PeerCalls.SNAPSHOT, piece.toByteArray());
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(answer.get());
         getFollower().updateLastRpcResponseTime();
+        return reply;
+    }
+
+    private boolean isTaken(InstallSnapshotReplyProto reply) {
         return switch (reply.getResult()) {
             case SUCCESS, IN_PROGRESS, ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> true;
             case NOT_LEADER -> {

@@ -210,6 +210,11 @@ public final class PeerMessages {
             return new Votes(false, raftTerm, raftIndex, voters, isSettled, newcomer);
         }
 
+        /** The same votes, with another applied index. */
+        public Votes withRaftIndex(long appliedRaftIndex) {
+            return new Votes(leads, raftTerm, appliedRaftIndex, voters, isSettled, newcomer);
+        }
+
         /** Whether this is a leader that has applied {@code removalIndex} and no longer deals with {@code member}. */
         public boolean isWithout(MemberId member, long removalIndex) {
             return leads

@@ -92,7 +92,10 @@ final class RaftRpc implements RaftServerRpc {
     }
 
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
+        RequestVoteReplyProto reply =
+                RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
+        // A leader tells a candidate that is not among its voters to shut down, though it may be about to add it again.
+        return reply.toBuilder().clearShouldShutdown().build();
     }
 
     @Override

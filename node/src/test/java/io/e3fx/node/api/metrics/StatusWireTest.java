@@ -75,7 +75,7 @@ final class StatusWireTest extends WireTest {
         assertThat(get("/livez?verbose").body()).isEqualTo("[+]serializable_read ok\nok\n");
         assertThat(get("/readyz").status()).isEqualTo(503);
         assertThat(get("/readyz").body())
-                .isEqualTo("[+]data_corruption ok\n[+]serializable_read ok\n"
+                .isEqualTo("[+]data_corruption ok\n[+]non_learner ok\n[+]serializable_read ok\n"
                         + "[-]linearizable_read failed: etcdserver: request timed out\n\n");
         assertThat(get("/readyz?exclude=linearizable_read").status()).isEqualTo(200);
     }

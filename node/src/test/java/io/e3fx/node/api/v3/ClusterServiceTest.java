@@ -111,7 +111,7 @@ class ClusterServiceTest {
         assertThat(methods.refusal(REMOVE, removal(123))).isEqualTo(NOT_FOUND);
         assertThat(methods.refusal(PROMOTE, promotion(123))).isEqualTo(NOT_FOUND);
         assertThat(methods.refusal(PROMOTE, promotion(self.getID())).message())
-                .isEqualTo("etcdserver: can only promote a learner member which is in sync with leader");
+                .isEqualTo("etcdserver: can only promote a learner member");
     }
 
     @Test

@@ -16,6 +16,7 @@ class ElectionGateTest {
 
     private final List<Position> told = new ArrayList<>();
     private VoterConfiguration configuration = configuration(true, SELF, OTHER);
+    private boolean isFromLog;
     private boolean isRefusing;
 
     @Test
@@ -28,17 +29,16 @@ class ElectionGateTest {
     }
 
     @Test
-    void oneThatJoinsMayStandOnceItsVoteIsCommitted() {
+    void oneThatJoinsMayStandOnceItsLogMakesItAVoter() {
         configuration = configuration(false, SELF, OTHER);
         ElectionGate gate = gate(Position.CLOSED);
         gate.tick();
         assertThat(told).containsExactly(Position.CLOSED);
+        isFromLog = true;
         configuration = configuration(true, OTHER);
         gate.tick();
-        configuration = configuration(false, SELF, OTHER);
-        gate.tick();
         assertThat(told).containsExactly(Position.CLOSED);
-        configuration = configuration(true, SELF, OTHER);
+        configuration = configuration(false, SELF, OTHER);
         gate.tick();
         gate.tick();
         assertThat(told).containsExactly(Position.CLOSED, Position.OPEN);
@@ -72,6 +72,11 @@ class ElectionGateTest {
                     @Override
                     public VoterConfiguration configuration() {
                         return configuration;
+                    }
+
+                    @Override
+                    public boolean isConfigurationFromLog() {
+                        return isFromLog;
                     }
 
                     @Override

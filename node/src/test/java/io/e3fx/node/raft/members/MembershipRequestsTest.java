@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -76,15 +77,21 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void aLearnerIsPromotedOnceItAnswersAndRemovedWhateverTheOthersDo() {
+    void aLearnerIsPromotedOnceItHasCaughtUpAndRemovedWhateverTheOthersDo() {
         FakeConsensus consensus = healthy(3);
         assertNoted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), NOW)));
         Command.OfMembers promotion = new Command.PromoteMember(NEW, NOW);
         Optional<Membership.Problem> notInSync = Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
         assertThat(strict(consensus).request(promotion)).isCompletedWithValue(notInSync);
         connections.since.put(NEW, Duration.ZERO);
-        assertNoted(strict(consensus).request(promotion));
+        consensus.raftIndex = 100;
+        connections.applied.put(NEW, 89L);
         assertThat(strict(consensus).request(promotion)).isCompletedWithValue(notInSync);
+        connections.applied.put(NEW, 90L);
+        assertNoted(strict(consensus).request(promotion));
+        connections.applied.put(NEW, 101L);
+        assertThat(strict(consensus).request(promotion))
+                .isCompletedWithValue(Optional.of(Membership.Problem.NOT_LEARNER));
 
         FakeConsensus away = healthy(3);
         away.apply(new Command.AddLearner(NEW, urls("new"), NOW));
@@ -222,7 +229,13 @@ class MembershipRequestsTest {
         private final Map<MemberId, Duration> since = new HashMap<>();
         private final List<MemberId> lostWhenAsked = new ArrayList<>();
         private boolean isHurried;
+        private final Map<MemberId, Long> applied = new HashMap<>();
         private Collection<Votes> votes = new ArrayList<>();
+
+        @Override
+        public OptionalLong appliedRaftIndex(MemberId member) {
+            return applied.containsKey(member) ? OptionalLong.of(applied.get(member)) : OptionalLong.empty();
+        }
 
         @Override
         public boolean isConnectedFor(MemberId member, Duration duration) {

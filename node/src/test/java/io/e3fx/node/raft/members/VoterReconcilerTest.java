@@ -91,10 +91,12 @@ class VoterReconcilerTest {
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
         cluster.answering.put(D, DATA);
         tick();
-        assertThat(ratis.asked).isEmpty();
+        tick();
+        assertThat(ratis.asked).containsExactly("add listener " + D);
         cluster.apply(new Command.PromoteMember(D, NOW));
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        tick();
+        assertThat(ratis.asked).containsExactly("add listener " + D, "remove listener " + D, "add " + D);
     }
 
     @Test
@@ -344,6 +346,7 @@ class VoterReconcilerTest {
 
     private static final class FakeRatis implements VoterReconciler.Ratis {
         private final List<String> asked = new ArrayList<>();
+        private final Set<MemberId> listeners = new HashSet<>();
         private boolean leads = true;
         private boolean isCommitted = true;
         private Set<MemberId> current = Set.of(A, B, C);
@@ -376,8 +379,28 @@ class VoterReconcilerTest {
         }
 
         @Override
+        public Set<MemberId> listeners() {
+            return Set.copyOf(listeners);
+        }
+
+        @Override
+        public CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner) {
+            asked.add("add listener " + learner.id());
+            listeners.add(learner.id());
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener) {
+            asked.add("remove listener " + listener);
+            listeners.remove(listener);
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
         public Set<MemberId> followers() {
             Set<MemberId> followers = new HashSet<>(current);
+            followers.addAll(listeners);
             followers.remove(A);
             followers.removeAll(forgotten);
             return followers;

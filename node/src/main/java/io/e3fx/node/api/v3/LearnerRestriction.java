@@ -1,0 +1,58 @@
+package io.e3fx.node.api.v3;
+
+import com.google.protobuf.Message;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.SnapshotRequest;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.node.api.http.BidiStream;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.Rpc;
+import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.StatusCode;
+import java.util.List;
+
+/** Rejects all calls on a learner except serializable ranges, Status and Snapshot, as etcd 3.5 does. Thread-safe. */
+record LearnerRestriction(ServedMember member) {
+    private static final CallStatus UNSUPPORTED =
+            new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: rpc not supported for learner");
+
+    /** The same method, restricted while this member is a learner. */
+    <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
+        Rpc<Q, R> checked = Rpc.serverStreaming(method.path(), List.of(), method.emptyRequest(), (call, request) -> {
+            if (!isSupported(request)) {
+                return new Rejected<Q, R>();
+            }
+            BidiStream<Q, R> stream = method.opener().open(call);
+            stream.receive(request);
+            stream.receivedAll();
+            return stream;
+        });
+        // A stream is rejected without waiting for a request.
+        boolean dependsOnRequest = method.isUnary() || isSupported(method.emptyRequest());
+        return method.openedBy(call -> {
+            if (!member.isLearner()) {
+                return method.opener().open(call);
+            }
+            return dependsOnRequest ? checked.opener().open(call) : new Rejected<>();
+        });
+    }
+
+    private static boolean isSupported(Message request) {
+        return request instanceof StatusRequest
+                || request instanceof SnapshotRequest
+                || (request instanceof RangeRequest range && range.getSerializable());
+    }
+
+    private static final class Rejected<Q, R> implements BidiStream<Q, R> {
+        @Override
+        public void receive(Q request) {}
+
+        @Override
+        public void receivedAll() {}
+
+        @Override
+        public Next<R> next() {
+            return new Next.End<>(UNSUPPORTED);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.e3fx.node.raft;
+
+import static io.e3fx.node.raft.RaftMembershipTest.running;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.faults.Direction;
+import io.e3fx.node.faults.Effect;
+import io.e3fx.node.faults.Fault;
+import io.e3fx.node.faults.Faults;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.raft.peer.RatisPeers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 2, unit = TimeUnit.MINUTES)
+class RaftLearnerTest {
+    private static final long NO_SNAPSHOTS = 1_000_000;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aLearnerReceivesSnapshotAndLogAndCountsForNoQuorumUntilItIsPromoted() throws Exception {
+        try (RaftCluster cluster = running(folder, 1, 50)) {
+            MemberId voter = cluster.leader();
+            for (int i = 0; i < 300; i++) {
+                cluster.set(voter, "/k" + i % 7, "v".repeat(3000) + i);
+            }
+            MemberId learner = cluster.addLearner(voter);
+            assertThat(cluster.change(voter, promotion(learner))).contains(Membership.Problem.NO_LEARNER_IN_SYNC);
+            join(cluster, learner, voter);
+            // Once at its start, and once by the leader's snapshot.
+            assertThat(cluster.replacements.get(learner)).isGreaterThan(1);
+
+            cluster.stopAll();
+            cluster.start(voter);
+            cluster.set(voter, "/without", "1");
+            assertThat(cluster.voters(voter)).containsExactly(voter);
+            cluster.start(learner);
+            cluster.awaitSameState();
+
+            promote(cluster, voter, learner);
+            cluster.awaitVoters(voter, learner);
+            cluster.set(learner, "/with", "1");
+            assertThat(cluster.change(learner, promotion(learner))).contains(Membership.Problem.NOT_LEARNER);
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void aLearnerStaysWhileVotersChangeAndExitsWhenItIsRemoved() throws Exception {
+        try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
+            MemberId founder = cluster.leader();
+            MemberId learner = cluster.addLearner(founder);
+            join(cluster, learner, founder);
+            MemberId voter = cluster.add(founder);
+            cluster.join(voter, founder);
+            cluster.awaitVoters(founder, voter);
+            cluster.remove(voter, founder);
+            cluster.stop(founder);
+            cluster.set(voter, "/a", "1");
+            cluster.awaitSameState();
+
+            cluster.remove(voter, learner);
+            RaftCluster.await("it exits", () -> cluster.removed.contains(learner));
+            RaftCluster.await("it gets no log", () -> !isListener(cluster, voter, learner));
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** Two of the four voters are not enough, and the learner, which Ratis started as a listener, has not heard of its vote. */
+    @Test
+    void aPromotedLearnerVotesWhenTheLeaderDiesDuringThePromotion() throws Exception {
+        try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
+            MemberId learner = cluster.addLearner(cluster.leader());
+            Faults faults = new Faults(System::nanoTime);
+            cluster.faults.put(learner, faults);
+            join(cluster, learner, cluster.leader());
+            cluster.stop(learner);
+            cluster.start(learner);
+            MemberId leader = cluster.leader();
+            List<MemberId> others =
+                    cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
+            Effect delay = new Effect.Delay(Duration.ofMillis(100));
+            assertThat(faults.begin(
+                            new Fault(Optional.of(leader), EnumSet.of(Direction.IN), delay), Duration.ofMinutes(1)))
+                    .isTrue();
+
+            promote(cluster, others.getFirst(), learner);
+            RaftCluster.await(
+                    "the change has begun",
+                    () -> others.stream().allMatch(id -> cluster.voters(id).contains(learner)));
+            cluster.stop(leader);
+
+            assertThat(cluster.leader()).isNotEqualTo(leader);
+            cluster.set(learner, "/a", "1");
+            assertThat(cluster.voters(learner)).hasSize(4);
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void aPairThatStopsDuringThePromotionElectsALeader() throws Exception {
+        try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
+            MemberId voter = cluster.leader();
+            MemberId learner = cluster.addLearner(voter);
+            join(cluster, learner, voter);
+            promote(cluster, voter, learner);
+            cluster.awaitVoters(voter, learner);
+            cluster.set(learner, "/a", "1");
+            cluster.stopAll();
+            // Only the promoted learner can win, because its log is longer.
+            cluster.interruptChange(learner, voter, 100, Set.of(voter), Set.of(voter, learner));
+
+            cluster.start(learner);
+            cluster.start(voter);
+            cluster.set(cluster.leader(), "/a", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    private static void join(RaftCluster cluster, MemberId learner, MemberId through) throws Exception {
+        cluster.join(learner, through);
+        RaftCluster.await("it is a listener", () -> isListener(cluster, learner, learner));
+        cluster.set(through, "/joined", "1");
+        cluster.awaitSameState();
+    }
+
+    private static boolean isListener(RaftCluster cluster, MemberId seenBy, MemberId learner) {
+        return cluster.division(seenBy).getRaftConf().getPeer(RatisPeers.peerId(learner), RaftPeerRole.LISTENER)
+                != null;
+    }
+
+    /** Retries while the learner is not in sync, as clients do. */
+    private static void promote(RaftCluster cluster, MemberId through, MemberId learner) {
+        RaftCluster.await(
+                "it is promoted",
+                () -> cluster.member(through)
+                        .memberChanges()
+                        .request(promotion(learner))
+                        .join()
+                        .isEmpty());
+    }
+
+    private static Command.PromoteMember promotion(MemberId learner) {
+        return new Command.PromoteMember(learner, RaftCluster.NOW);
+    }
+}

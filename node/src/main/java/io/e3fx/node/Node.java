@@ -28,6 +28,7 @@ import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.Origin;
 import io.e3fx.node.machine.State;
+import io.e3fx.node.raft.ForceNewCluster;
 import io.e3fx.node.raft.InitialSnapshot;
 import io.e3fx.node.raft.PeerQuestions;
 import io.e3fx.node.raft.RaftConsensus;
@@ -116,6 +117,9 @@ final class Node implements AutoCloseable {
         RaftSettings.Port port = new RaftSettings.Port(
                 addresses(config.urls().listenPeer()), peerTls, faults.map(FaultInjection::traffic));
         RaftSettings settings = raftSettings(config, folder, port, heap);
+        if (new ForceNewCluster(settings).run(config.storage().forcesNewCluster())) {
+            folder.forgetLeaving();
+        }
         checkStays(folder, settings, questions);
         Optional<Path> initial = config.storage().initialSnapshot();
         if (initial.isPresent()) {

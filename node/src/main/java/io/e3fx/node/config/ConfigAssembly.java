@@ -169,7 +169,8 @@ final class ConfigAssembly {
                 isEmpty(walDir) ? Optional.empty() : Optional.of(walDir),
                 snapshotCount,
                 keptSnapshots(settings.value(Flags.MAX_SNAPSHOTS)),
-                isEmpty(initialSnapshot) ? Optional.empty() : Optional.of(initialSnapshot));
+                isEmpty(initialSnapshot) ? Optional.empty() : Optional.of(initialSnapshot),
+                settings.value(Flags.FORCE_NEW_CLUSTER));
     }
 
     private static int keptSnapshots(long maxSnapshots) {

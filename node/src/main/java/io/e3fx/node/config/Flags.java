@@ -101,6 +101,12 @@ final class Flags {
             "",
             CLUSTER,
             "File of 'e3fx save' with whose keys and users a new cluster begins; the same for all founding members.");
+    static final Flag<Boolean> FORCE_NEW_CLUSTER = used(
+            "force-new-cluster",
+            FlagTypes.SWITCH,
+            "false",
+            CLUSTER,
+            "Recover from a lost quorum: keep the data of this member and remove all other members.");
     static final Flag<Boolean> STRICT_RECONFIG_CHECK = used(
             "strict-reconfig-check",
             FlagTypes.SWITCH,
@@ -183,6 +189,7 @@ final class Flags {
                             INITIAL_CLUSTER_TOKEN,
                             INITIAL_CLUSTER_STATE,
                             INITIAL_SNAPSHOT,
+                            FORCE_NEW_CLUSTER,
                             STRICT_RECONFIG_CHECK,
                             ENABLE_V2,
                             CORS,

@@ -55,13 +55,15 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param snapshotCount entries between two snapshots, from 1 on
      * @param keptSnapshots so many of the newest snapshots are kept, from 1 on
      * @param initialSnapshot the file that a new cluster begins with, if any
+     * @param forcesNewCluster whether the data becomes that of a cluster of one member
      */
     public record Storage(
             Path dataDir,
             Optional<Path> walDir,
             long snapshotCount,
             int keptSnapshots,
-            Optional<Path> initialSnapshot) {}
+            Optional<Path> initialSnapshot,
+            boolean forcesNewCluster) {}
 
     /**
      * How the member takes part in a cluster.

@@ -21,8 +21,6 @@ final class OtherFlags {
     private static final Treatment DISCOVERY =
             new Refused("discovery is not supported in this version, name the members with --initial-cluster");
     private static final Treatment PROXY = new Refused("proxy mode is not supported, every member takes every request");
-    private static final Treatment RECOVERY =
-            new Refused("recovery from a lost quorum is not supported in this version");
     private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
     private static final Treatment V2V3 = new WithoutEffect("keys of the v2 API are never kept in the v3 store");
 
@@ -58,7 +56,6 @@ final class OtherFlags {
             new Flag<>("discovery-srv", FlagTypes.TEXT, "", DISCOVERY),
             new Flag<>("discovery-srv-name", FlagTypes.TEXT, "", DISCOVERY),
             new Flag<>("proxy", FlagTypes.oneOf("off", "readonly", "on"), "off", PROXY),
-            new Flag<>("force-new-cluster", FlagTypes.SWITCH, "false", RECOVERY),
             new Flag<>("unsafe-no-fsync", FlagTypes.SWITCH, "false", FSYNC),
             new Flag<>("experimental-enable-v2v3", FlagTypes.TEXT, "", V2V3),
             new Flag<>("max-wals", FlagTypes.COUNT, "5", STORAGE),

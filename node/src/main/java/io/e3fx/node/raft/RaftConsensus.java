@@ -135,7 +135,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.timing = settings.timing();
         State founding = State.founding(settings.cluster().founders().membership());
         ClusterId clusterId = founding.membership().clusterId();
-        this.groupId = RaftGroupId.valueOf(new UUID(clusterId.value(), clusterId.value()));
+        this.groupId = groupId(clusterId);
         RaftSettings.Port port = settings.port();
         this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MOST_ANSWER_BYTES);
         this.senders = new LogSenders(
@@ -207,6 +207,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .build();
+    }
+
+    static RaftGroupId groupId(ClusterId clusterId) {
+        return RaftGroupId.valueOf(new UUID(clusterId.value(), clusterId.value()));
     }
 
     /**

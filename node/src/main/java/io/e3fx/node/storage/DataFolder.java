@@ -166,6 +166,11 @@ public final class DataFolder implements AutoCloseable {
                 out -> out.write("This member was removed from its cluster.\n".getBytes(UTF_8)));
     }
 
+    /** Undoes {@link #leave}, for a member that has become a cluster of its own. */
+    public void forgetLeaving() throws IOException {
+        Files.deleteIfExists(member.resolve(LEFT));
+    }
+
     @Override
     public void close() throws IOException {
         lock.close();

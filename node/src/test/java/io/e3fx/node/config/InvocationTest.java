@@ -36,7 +36,7 @@ class InvocationTest {
         var expected = new NodeConfig(
                 "default",
                 new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of(), List.of()),
-                new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty()),
+                new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty(), false),
                 new Cluster(
                         new InitialCluster("default=http://localhost:2380", "default", DEFAULT_PEER, Scheme.HTTP),
                         "etcd-cluster",
@@ -134,7 +134,12 @@ class InvocationTest {
                         List.of(),
                         List.of()),
                 new Storage(
-                        Path.of("/data/2"), Optional.of(Path.of("/wal/2")), 5000, 7, Optional.of(Path.of("/saved"))),
+                        Path.of("/data/2"),
+                        Optional.of(Path.of("/wal/2")),
+                        5000,
+                        7,
+                        Optional.of(Path.of("/saved")),
+                        false),
                 new Cluster(
                         new InitialCluster(
                                 "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380",

@@ -112,7 +112,6 @@ class RefusedInvocationTest {
                 "--auto-tls | --auto-tls can't be used: certificates are not made by this node, name some with --cert-file and --key-file.",
                 "--discovery=http://h:1/x | --discovery can't be used: discovery is not supported in this version, name the members with --initial-cluster.",
                 "--proxy=on | --proxy can't be used: proxy mode is not supported, every member takes every request.",
-                "--force-new-cluster | --force-new-cluster can't be used: recovery from a lost quorum is not supported in this version.",
                 "--discovery-endpoints=h:1 | --discovery-endpoints can't be used: discovery is not supported in this version, name the members with --initial-cluster."
             })
     void whatSomebodyMayRelyOnAndIsMissingIsRefusedNotIgnored(String word, String reason) {

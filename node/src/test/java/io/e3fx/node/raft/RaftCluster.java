@@ -114,6 +114,9 @@ public final class RaftCluster implements AutoCloseable {
     /** The faults of members' calls, from their next start on. */
     final Map<MemberId, Faults> faults = new ConcurrentHashMap<>();
 
+    /** The members that start with {@code --force-new-cluster}. */
+    final Set<MemberId> forced = ConcurrentHashMap.newKeySet();
+
     /** The heartbeat interval of members, from their next start on. */
     Duration heartbeat = Duration.ofMillis(50);
 
@@ -309,6 +312,7 @@ public final class RaftCluster implements AutoCloseable {
                         2),
                 new RaftSettings.Timing(heartbeat, election),
                 new Heap(1 << 30));
+        var _ = new ForceNewCluster(settings).run(forced.contains(id));
         if (initial.isPresent()) {
             initial.get().restore(settings);
         }

@@ -4,13 +4,20 @@ import io.e3fx.node.storage.ForcedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.SizeInBytes;
 
 /**
  * The files of Ratis' log, known by their names: {@code log_FIRST-LAST}, and {@code log_inprogress_FIRST} for the open one.
@@ -113,6 +120,33 @@ public record LogFiles(Path folder, List<LogFile> all) {
         }
         ForcedFile.force(all.getFirst().path().resolveSibling("."));
         return true;
+    }
+
+    /**
+     * Passes all entries, oldest first, through {@code step}. Ratis must not be running.
+     *
+     * @throws IOException with one line for the user: the log is corrupt
+     */
+    public <T> T fold(T initial, int maxEntryBytes, BiFunction<T, LogEntryProto, T> step) throws IOException {
+        Optional<String> damage = damage();
+        if (damage.isPresent()) {
+            throw new IOException(damage.get());
+        }
+        T result = initial;
+        for (LogFile file : all) {
+            List<LogEntryProto> entries = new ArrayList<>();
+            LogSegment.readSegmentFile(
+                    file.path().toFile(),
+                    LogSegmentPath.matchLogSegment(file.path()).getStartEnd(),
+                    SizeInBytes.valueOf(maxEntryBytes),
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    entries::add);
+            for (LogEntryProto entry : entries) {
+                result = step.apply(result, entry);
+            }
+        }
+        return result;
     }
 
     /** The place of the first damage, in one line for the user; empty when all files are whole. */

@@ -393,6 +393,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (outsiders.contains(sender)) {
             return Optional.of("member " + sender + " was removed");
         }
+        if (isOnlyVoter()) {
+            // After --force-new-cluster the old cluster may have members of which this one has never heard.
+            return Optional.of("this member is the only voter");
+        }
         if (isAdmitted || (mayVote() && introductions.isAcceptedBy(sender))) {
             return Optional.empty();
         }
@@ -403,6 +407,13 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         // A data directory that is not on record may have forgotten its votes.
         var _ = introductions.heardFrom(sender);
         return Optional.of("not introduced yet");
+    }
+
+    /** No other member can then be a leader or a candidate. Looks at Ratis only if the last look suggests it. */
+    private boolean isOnlyVoter() {
+        return parts.known().newest().voters().size() == 1
+                && parts.control().isConfigurationFromLog()
+                && parts.control().configuration().all().equals(Set.of(self.member()));
     }
 
     /** The cluster, as the reconciler of the voters sees it. */

@@ -1,0 +1,170 @@
+package io.e3fx.node.raft;
+
+import io.e3fx.node.cluster.ClusterMember;
+import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.machine.Applied;
+import io.e3fx.node.machine.BatchCodec;
+import io.e3fx.node.machine.ClusterInfo;
+import io.e3fx.node.machine.ClusterInfoCodec;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.CorruptDataException;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.raft.log.LogFiles;
+import io.e3fx.node.raft.log.LogRecovery;
+import io.e3fx.node.raft.log.SnapshotFiles;
+import io.e3fx.node.raft.peer.RatisPeers;
+import io.e3fx.node.raft.settings.RaftSettings;
+import io.e3fx.node.storage.ForcedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code --force-new-cluster}: rewrites a member's data, before Ratis opens it, as that of a cluster of one. A snapshot of
+ * the whole log, with all other members removed, replaces the log. The commit index is not stored, so entries whose outcome
+ * was unknown are applied too.
+ */
+public final class ForceNewCluster {
+    private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
+
+    private final RaftSettings settings;
+    private final MemberId self;
+    private final Founders founders;
+    private final UUID group;
+    private final Path ratisFolder;
+
+    /** Exists during the rewrite, so that the next start finishes it, with or without the flag. */
+    private final Path pending;
+
+    /** Exists from then until a start without the flag, so that a forgotten flag does not remove members again. */
+    private final Path done;
+
+    /** Does not touch the data yet. */
+    public ForceNewCluster(RaftSettings settings) {
+        this.settings = settings;
+        this.self = settings.self().member();
+        this.founders = settings.cluster().founders();
+        this.group = RaftConsensus.groupId(founders.membership().clusterId()).getUuid();
+        this.ratisFolder = settings.storage().log().resolve(group.toString()).resolve("current");
+        this.pending = settings.storage().peers().resolveSibling("force-new-cluster.pending");
+        this.done = settings.storage().peers().resolveSibling("force-new-cluster.done");
+    }
+
+    /**
+     * To be called at every start.
+     *
+     * @param isRequested whether the flag is set
+     * @return whether the data was rewritten
+     * @throws IOException with one line for the user
+     */
+    public boolean run(boolean isRequested) throws IOException {
+        boolean isDone = Files.exists(done);
+        boolean hasRun = Files.exists(ratisFolder.resolve("raft-meta"));
+        boolean rewrites = Files.exists(pending) || (isRequested && !isDone && hasRun);
+        if (rewrites) {
+            rewrite();
+        }
+        if (!isRequested) {
+            Files.deleteIfExists(done);
+        } else if (isDone) {
+            log.warn(
+                    "--force-new-cluster is ignored because the previous start had it too; to apply it again, start once without it");
+        } else {
+            write(done, new byte[0]);
+        }
+        if (rewrites) {
+            Files.delete(pending);
+            ForcedFile.force(pending.resolveSibling("."));
+        }
+        return rewrites;
+    }
+
+    private void rewrite() throws IOException {
+        RaftSettings.Storage storage = settings.storage();
+        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        LogRecovery.run(storage, snapshots, group, self, log::warn);
+        Applied last = replay(snapshots);
+        ClusterMember member = last.state()
+                .membership()
+                .member(self)
+                .orElseThrow(() -> new IOException("--force-new-cluster cannot be used: member " + self
+                        + " was removed or never received the data; use the data directory of another member"));
+        Applied alone = new Applied(withoutOthers(last.state()), last.raftIndex() + 1, last.raftTerm());
+
+        write(pending, new byte[0]);
+        var _ = snapshots.write(alone);
+        // Deletes the log, which now ends before the snapshot.
+        LogRecovery.run(storage, snapshots, group, self, log::debug);
+        write(
+                ratisFolder.resolve("raft-meta.conf"),
+                configuration(alone, member).toByteArray());
+        ClusterInfo known =
+                new ClusterInfo(founders, alone.state().membership(), alone.raftIndex(), Set.of(self), Map.of());
+        write(storage.peers(), ClusterInfoCodec.encode(known));
+        log.warn(
+                "forced a new cluster member={} removed={} raftIndex={}",
+                self,
+                last.state().membership().byId().minus(self).keySet(),
+                alone.raftIndex());
+    }
+
+    private Applied replay(SnapshotFiles snapshots) throws IOException {
+        try {
+            Applied start = snapshots
+                    .readNewest(settings.heap())
+                    .orElseGet(() -> new Applied(State.founding(founders.membership()), -1, 0));
+            return LogFiles.in(settings.storage().log())
+                    .fold(start, RaftLimits.of(settings.heap()).entryBytes(), ForceNewCluster::apply);
+        } catch (CorruptDataException e) {
+            throw new IOException("--force-new-cluster cannot read the data: " + e.getMessage(), e);
+        }
+    }
+
+    private static Applied apply(Applied applied, LogEntryProto entry) {
+        if (entry.getIndex() <= applied.raftIndex()) {
+            return applied;
+        }
+        if (entry.getIndex() != applied.raftIndex() + 1) {
+            throw new CorruptDataException("the entries after " + applied.raftIndex() + " are missing");
+        }
+        State state = applied.state();
+        if (entry.hasStateMachineLogEntry()) {
+            state = state.apply(BatchCodec.decode(
+                            entry.getStateMachineLogEntry().getLogData().newInput()))
+                    .next();
+        }
+        return new Applied(state, entry.getIndex(), entry.getTerm());
+    }
+
+    private State withoutOthers(State before) {
+        // Changes nothing unless this member is a learner.
+        State state =
+                before.apply(new Command.PromoteMember(self, Instant.EPOCH)).next();
+        for (MemberId other : before.membership().byId().minus(self).keySet()) {
+            state = state.apply(new Command.RemoveMember(other, Instant.EPOCH)).next();
+        }
+        return state;
+    }
+
+    private static LogEntryProto configuration(Applied at, ClusterMember onlyVoter) {
+        return LogEntryProto.newBuilder()
+                .setTerm(at.raftTerm())
+                .setIndex(at.raftIndex())
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                        .addPeers(RatisPeers.peer(onlyVoter).getRaftPeerProto()))
+                .build();
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        ForcedFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> out.write(content));
+    }
+}

@@ -9,6 +9,7 @@ import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberState;
@@ -49,7 +50,7 @@ class AppKeptRunningIT {
     static void leaveMembersRunning() {
         known = new ClusterHome(home).cluster(ClusterHome.DEFAULT_CLUSTER);
         try (LocalClusterControl earlier = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
-            assertThat(earlier.start(3, _ -> {}, _ -> {}))
+            assertThat(earlier.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
                     .isInstanceOfSatisfying(
                             ClusterControl.Outcome.Ready.class,
                             ready -> assertThat(ready.origin()).isEqualTo(ClusterControl.Origin.STARTED));

@@ -6,6 +6,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.cluster.ClusterHome;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,10 +94,17 @@ class LocalCardsIT {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(name);
         driver.click("#new-cluster-" + members);
-        driver.click("#dialog-action");
+        enterMemory("512m");
         driver.await("it is shown", START, driver::hasWorkspace);
         driver.await("it is live", START, () -> driver.shows("Live"));
         driver.await("its size", () -> driver.count(".member-card") == members);
+    }
+
+    private void enterMemory(String size) {
+        driver.click("#cluster-memory");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(size);
+        driver.click("#dialog-action");
     }
 
     private void wipe(String member) {
@@ -155,10 +163,17 @@ class LocalCardsIT {
         }
     }
 
-    private void stopStartAndDelete(String name) {
+    private void stopStartAndDelete(String name) throws IOException {
         Path folder = new ClusterHome(home).folder(name);
         driver.click(".clusters .tab");
         driver.click("#stop-cluster-" + name);
+        driver.click("#memory-cluster-" + name);
+        enterMemory("lots");
+        driver.await("the error", () -> driver.showsPartly("Enter a size"));
+        assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"512m\"");
+        enterMemory("3 GB");
+        driver.await("the dialog is closed", () -> driver.count("#cluster-memory") == 0);
+        assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"");
         driver.click("#start-cluster-" + name);
         driver.await("it is shown again", START, driver::hasWorkspace);
         driver.await("it is live", START, () -> driver.shows("Live"));

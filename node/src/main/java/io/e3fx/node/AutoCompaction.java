@@ -1,18 +1,23 @@
 package io.e3fx.node;
 
 import io.e3fx.node.config.Retention;
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.V3Store;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Finds the revision up to which the history of the v3 keys is too old to be kept. Each member looks all the time, so that a
+ * Finds the revision up to which the history of the v3 keys is too old or too large to be kept. Each member looks all the time, so that a
  * new leader knows what is old. Confined to the ticker.
  */
 final class AutoCompaction {
     /** So much more than what is kept may be there: a tenth, so that not every write is followed by a compaction. */
     private static final int SLACK_PART = 10;
+
+    /** History smaller than this part of the quota is kept: a nearly full store would else cancel every watch that lags. */
+    private static final int MIN_GAIN_PART = 100;
 
     private final Retention retention;
     private final Deque<Look> looks = new ArrayDeque<>();
@@ -30,18 +35,44 @@ final class AutoCompaction {
     /**
      * The revision to compact now; empty when there is nothing to do.
      *
-     * @param revision the newest one
-     * @param compactedRevision the revision of the last compaction, -1 before the first
+     * @param quotaBytes how much the store may take
      * @param nanos of the monotonic clock
      */
-    OptionalLong due(long revision, long compactedRevision, long nanos) {
-        oldRevision = switch (retention) {
+    OptionalLong due(V3Store store, long quotaBytes, long nanos) {
+        Keyspace keyspace = store.keyspace();
+        long compacted = keyspace.compactedRevision();
+        oldRevision = tooOld(retention, keyspace, nanos);
+        // Halving needs no scan of the history; it is repeated until enough is free.
+        long due = dependsOnSize() && fillsQuota(store, quotaBytes)
+                ? Math.max(oldRevision, Math.ceilDiv(compacted + keyspace.revision(), 2))
+                : oldRevision;
+        return due > Math.max(compacted, 1) ? OptionalLong.of(due) : OptionalLong.empty();
+    }
+
+    /** Whether a burst of writes can make a compaction urgent. */
+    boolean dependsOnSize() {
+        return retention instanceof Retention.WithinQuota;
+    }
+
+    private long tooOld(Retention rule, Keyspace keyspace, long nanos) {
+        long revision = keyspace.revision();
+        long compacted = keyspace.compactedRevision();
+        return switch (rule) {
             case Retention.Everything _ -> 0;
             case Retention.Revisions(long count) ->
-                revision - compactedRevision - count > count / SLACK_PART ? revision - count : compactedRevision;
+                revision - compacted - count > count / SLACK_PART ? revision - count : compacted;
             case Retention.Period(Duration length) -> newestBefore(length.toNanos(), new Look(nanos, revision));
+            case Retention.WithinQuota(Retention atMost) -> tooOld(atMost, keyspace, nanos);
         };
-        return oldRevision > Math.max(compactedRevision, 1) ? OptionalLong.of(oldRevision) : OptionalLong.empty();
+    }
+
+    /** Whether less than a quarter of the quota is free, and the history takes more than that free space. */
+    private static boolean fillsQuota(V3Store store, long quotaBytes) {
+        Keyspace keyspace = store.keyspace();
+        long freeBytes = quotaBytes - store.bytes();
+        return !keyspace.isSweepLeft()
+                && freeBytes < quotaBytes / 4
+                && keyspace.bytes() - keyspace.liveBytes() > Math.max(freeBytes, quotaBytes / MIN_GAIN_PART);
     }
 
     /** The newest revision that was there so long ago already, as far as that is known. */

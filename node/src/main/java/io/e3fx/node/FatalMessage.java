@@ -1,7 +1,10 @@
 package io.e3fx.node;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The last message of a member that cannot go on.
@@ -10,9 +13,25 @@ import java.util.Optional;
  * @param trace where in the program it was, when the program itself is to blame; a full disk needs no trace
  */
 record FatalMessage(String line, Optional<Throwable> trace) {
-    static FatalMessage of(String what, Throwable cause) {
-        return cause instanceof IOException
-                ? new FatalMessage("this member ends: " + what + ": " + cause.getMessage(), Optional.empty())
-                : new FatalMessage("this member ends: " + what, Optional.of(cause));
+    /** How Linux, macOS and Windows report a full disk. */
+    private static final Set<String> DISK_FULL =
+            Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
+
+    private static final int MAX_CAUSES = 10;
+
+    static FatalMessage of(String what, Throwable failure) {
+        // Ratis wraps the error of the system in exceptions that do not repeat it.
+        Optional<String> diskFull = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .flatMap(cause -> DISK_FULL.stream().filter(String.valueOf(cause.getMessage())::contains))
+                .findFirst();
+        if (diskFull.isPresent()) {
+            // The cause comes first, because the log file may be on that disk and take only part of the line.
+            return new FatalMessage(
+                    diskFull.get() + ": free disk space, then start this member again; " + what, Optional.empty());
+        }
+        return failure instanceof IOException
+                ? new FatalMessage("this member ends: " + what + ": " + failure.getMessage(), Optional.empty())
+                : new FatalMessage("this member ends: " + what, Optional.of(failure));
     }
 }

@@ -41,6 +41,7 @@ import io.e3fx.node.storage.SecretFile;
 import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.TlsSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -83,6 +84,9 @@ final class Node implements AutoCloseable {
         try {
             node.open(config, commandLine, terminationListener, ready);
             return node;
+        } catch (UncheckedIOException e) {
+            node.close();
+            throw e.getCause();
         } catch (IOException | RuntimeException e) {
             node.close();
             throw e;
@@ -145,6 +149,7 @@ final class Node implements AutoCloseable {
                 new StateListeners(
                         hub,
                         feed,
+                        new AlarmLog(),
                         new V3OperationCounts(stats.metrics()),
                         new UnprotectedKeyspaceLog(config.access().v2Api())),
                 new RaftMetrics(reads),

@@ -26,6 +26,9 @@ final class PeriodicProposals implements AutoCloseable {
     /** As etcd's: a key is gone 0 to 0.5 s after its expiration (case ttl-expiry). */
     private static final Duration TICK = Duration.ofMillis(500);
 
+    /** While compaction frees memory, or writes may fill the quota. */
+    private static final Duration HURRIED_TICK = Duration.ofMillis(20);
+
     /** The version of the API that all members of a cluster speak, as etcd 3.4 tells it. */
     private static final String CLUSTER_VERSION = "3.4.0";
 
@@ -42,6 +45,7 @@ final class PeriodicProposals implements AutoCloseable {
 
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
     private Optional<Leadership> lastSeen = Optional.empty();
+    private boolean isHurried;
 
     /**
      * Begins with {@link #start}.
@@ -132,14 +136,24 @@ final class PeriodicProposals implements AutoCloseable {
         try {
             Leadership leadership = consensus.leadership();
             tellChange(leadership);
-            v3.tick(leadership.role());
+            if (v3.tick(leadership.role()) && !isHurried) {
+                isHurried = true;
+                var _ = ticker.schedule(this::hurriedTick, HURRIED_TICK.toMillis(), TimeUnit.MILLISECONDS);
+            }
             if (leadership.role() == Leadership.Role.LEADER && proposed.isDone()) {
                 lead(consensus.applied().state(), clock.instant());
             }
+        } catch (RejectedExecutionException e) {
+            log.debug("closed during a tick", e);
         } catch (RuntimeException e) {
             // The ticker must go on: without it nothing would ever expire.
             log.warn("regular proposals failed", e);
         }
+    }
+
+    private void hurriedTick() {
+        isHurried = false;
+        tick();
     }
 
     private void lead(State state, Instant now) {

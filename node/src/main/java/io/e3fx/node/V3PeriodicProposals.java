@@ -7,6 +7,7 @@ import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.V3Request;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +19,9 @@ import java.util.function.LongSupplier;
  * has all members free its memory. Confined to the ticker.
  */
 final class V3PeriodicProposals {
+    /** How long after a write more writes are expected. */
+    private static final Duration BURST = Duration.ofSeconds(1);
+
     private final Consensus consensus;
     private final InstantSource clock;
     private final LongSupplier nanoTime;
@@ -26,6 +30,8 @@ final class V3PeriodicProposals {
     private final Runnable leases;
 
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
+    private long seenRevision;
+    private long writtenNanos;
 
     /**
      * How much a member lets the store take.
@@ -55,18 +61,29 @@ final class V3PeriodicProposals {
         this.leases = leases;
     }
 
-    /** Proposes what is next, unless the last proposal is still under way. */
-    void tick(Leadership.Role role) {
+    /**
+     * Proposes what is next, unless the last proposal is still in flight.
+     *
+     * @return whether the next call should come soon, because memory is being freed or writes may fill the quota
+     */
+    boolean tick(Leadership.Role role) {
         State state = consensus.applied().state();
         if (state.format() == DataFormat.ONE) {
-            return;
+            return false;
         }
         leases.run();
         Keyspace keyspace = state.v3().keyspace();
-        OptionalLong old = compaction.due(keyspace.revision(), keyspace.compactedRevision(), nanoTime.getAsLong());
+        long nanos = nanoTime.getAsLong();
+        OptionalLong old = compaction.due(state.v3(), state.v3QuotaBytes(), nanos);
         if (proposed.isDone()) {
             next(state, role, old).ifPresent(command -> proposed = consensus.propose(command));
         }
+        if (keyspace.revision() != seenRevision) {
+            seenRevision = keyspace.revision();
+            writtenNanos = nanos;
+        }
+        boolean isGrowing = compaction.dependsOnSize() && nanos - writtenNanos < BURST.toNanos();
+        return role == Leadership.Role.LEADER && (isGrowing || keyspace.isSweepLeft());
     }
 
     private Optional<Command<?>> next(State state, Leadership.Role role, OptionalLong old) {

@@ -99,7 +99,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule administrationUsesNoOtherApi =
-            onlyUses("api.admin", "api.http", "machine", "v2", "cluster", "stats", "faults");
+            onlyUses("api.admin", "api.http", "machine", "v2", "v3", "cluster", "stats", "faults");
 
     @ArchTest
     static final ArchRule metricsUseNoOtherApi =

@@ -10,9 +10,10 @@ final class FatalMessageTest {
     @Test
     void aFullDiskIsOneLineWithoutATrace() {
         assertThat(FatalMessage.of(
-                        "the log cannot be written (in /data/member/wal)", new IOException("No space left on device")))
+                        "the log cannot be written (in /data/member/wal)",
+                        new IllegalStateException("task failed", new IOException("No space left on device"))))
                 .isEqualTo(new FatalMessage(
-                        "this member ends: the log cannot be written (in /data/member/wal): No space left on device",
+                        "No space left on device: free disk space, then start this member again; the log cannot be written (in /data/member/wal)",
                         Optional.empty()));
     }
 

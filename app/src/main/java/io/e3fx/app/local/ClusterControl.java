@@ -2,6 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
@@ -50,11 +51,11 @@ public interface ClusterControl {
     /**
      * Starts all members that do not run, and waits until they serve. Some that cannot start keep no other from it.
      *
-     * @param members how many a cluster has that does not exist yet
+     * @param spec of a cluster that does not exist yet
      * @param prepared is told the members when folder and ports are settled
      * @param events is told each step
      */
-    Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
+    Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
 
     /**
      * Takes over members that were left running, and starts none.

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +48,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
         try {
-            LocalCluster opened = opened(members, events);
+            LocalCluster opened = opened(spec, events);
             prepared.accept(opened.layout().members());
             return serving(opened);
         } catch (ClusterInUseException inUse) {
@@ -90,7 +89,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             if (seen.keeping() != ClusterStatus.Keeping.DETACHED || !seen.isRunning()) {
                 return Optional.empty();
             }
-            return Optional.of(ready(opened(NewCluster.USUAL_SIZE, events)));
+            return Optional.of(ready(opened(ClusterSpec.ANY, events)));
         } catch (ClusterException _) {
             // None was ever started, or somebody else has just taken it over.
             return Optional.empty();
@@ -284,12 +283,10 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         return given;
     }
 
-    private synchronized LocalCluster opened(int members, Consumer<ClusterEvent> events)
+    private synchronized LocalCluster opened(ClusterSpec spec, Consumer<ClusterEvent> events)
             throws ClusterException, InterruptedException {
         if (cluster == null) {
-            ClusterSpec wish = new KnownCluster(folder).exists()
-                    ? ClusterSpec.ANY
-                    : new ClusterSpec(OptionalInt.of(members), OptionalInt.empty());
+            ClusterSpec wish = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
             cluster = LocalCluster.open(folder, wish, NodeRuntime.find(), events::accept);
         }
         return cluster;

@@ -6,6 +6,7 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberMemory;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.Order;
 import java.io.IOException;
@@ -41,8 +42,10 @@ public final class LocalClusters implements AutoCloseable {
      *
      * @param folder holds everything of it
      * @param endpoints where clients reach its members, running or not; empty when it is damaged
+     * @param memory of each member; empty for the default
      */
-    public record Known(String name, Path folder, State state, List<Endpoint> endpoints) {
+    public record Known(
+            String name, Path folder, State state, List<Endpoint> endpoints, Optional<MemberMemory> memory) {
         public Known {
             endpoints = List.copyOf(endpoints);
         }
@@ -148,6 +151,15 @@ public final class LocalClusters implements AutoCloseable {
         change(known -> known.wipe(KnownCluster.Extent.EVERYTHING), cluster, done);
     }
 
+    /**
+     * Stores the memory of a cluster that is not running.
+     *
+     * @param done receives the error, if there is one
+     */
+    void setMemory(Known cluster, Optional<MemberMemory> memory, Consumer<Optional<String>> done) {
+        change(known -> known.setMemory(memory), cluster, done);
+    }
+
     private interface Change {
         void apply(KnownCluster cluster) throws ClusterException, InterruptedException;
     }
@@ -201,9 +213,10 @@ public final class LocalClusters implements AutoCloseable {
                     cluster.name(),
                     cluster.folder(),
                     seen.isRunning() ? State.RUNNING : State.STOPPED,
-                    seen.layout().endpoints());
+                    seen.layout().endpoints(),
+                    seen.layout().settings().memory());
         } catch (ClusterException _) {
-            return new Known(cluster.name(), cluster.folder(), State.DAMAGED, List.of());
+            return new Known(cluster.name(), cluster.folder(), State.DAMAGED, List.of(), Optional.empty());
         }
     }
 }

@@ -26,6 +26,8 @@ public final class LocalClustersView extends VBox {
         /** Stops all members, whoever has started them. */
         void stop(LocalClusters.Known cluster);
 
+        void changeMemory(LocalClusters.Known cluster);
+
         /** Deletes the cluster with its data, after asking. */
         void delete(LocalClusters.Known cluster);
     }
@@ -69,7 +71,11 @@ public final class LocalClustersView extends VBox {
     private List<Node> buttons(LocalClusters.Known cluster) {
         Button delete = button(cluster, "delete", () -> actions.delete(cluster));
         return switch (cluster.state()) {
-            case STOPPED -> List.of(button(cluster, "start", () -> actions.open(cluster)), delete);
+            case STOPPED ->
+                List.of(
+                        button(cluster, "start", () -> actions.open(cluster)),
+                        button(cluster, "memory", () -> actions.changeMemory(cluster)),
+                        delete);
             case RUNNING ->
                 List.of(
                         button(cluster, "show", () -> actions.open(cluster)),

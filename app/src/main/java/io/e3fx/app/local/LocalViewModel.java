@@ -5,6 +5,7 @@ import io.e3fx.app.fx.FxBatch;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
@@ -119,11 +120,11 @@ public final class LocalViewModel implements AutoCloseable {
 
     /** Starts the cluster, with three members if it is new; {@code ready} is told when all members serve. */
     public void start(Consumer<List<Endpoint>> ready) {
-        start(NewCluster.USUAL_SIZE, ready);
+        start(ClusterSpec.ANY, ready);
     }
 
-    /** The same, with so many members if it is new. */
-    public void start(int members, Consumer<List<Endpoint>> ready) {
+    /** The same, with this spec if it is new. */
+    public void start(ClusterSpec spec, Consumer<List<Endpoint>> ready) {
         if (phase.get() != Phase.STOPPED) {
             return;
         }
@@ -131,7 +132,7 @@ public final class LocalViewModel implements AutoCloseable {
         standsStill = false;
         failure.set(Optional.empty());
         progress.set(StartProgress.beginning());
-        background.run(() -> control.start(members, this::prepared, events::add), outcome -> started(outcome, ready));
+        background.run(() -> control.start(spec, this::prepared, events::add), outcome -> started(outcome, ready));
     }
 
     /** Takes over members that were left running, if there are any; {@code ready} is told where they are. */

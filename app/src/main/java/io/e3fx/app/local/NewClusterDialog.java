@@ -4,8 +4,11 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import java.util.List;
-import java.util.function.ObjIntConsumer;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
@@ -15,23 +18,24 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.stage.Window;
 
-/** Asks for the name and the size of a new cluster on this machine. */
+/** Asks for the name, size and memory of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
 
     private final List<String> taken;
     private final Texts texts;
-    private final ObjIntConsumer<String> start;
+    private final BiConsumer<String, ClusterSpec> start;
     private final TextField name = new TextField();
     private final Label remark = Nodes.label("", "dialog-sentence");
+    private final MemoryField memory;
     private int members = NewCluster.USUAL_SIZE;
 
     /**
      * Asks.
      *
      * @param taken the names of the clusters that exist
-     * @param start is given the name and the number of members
+     * @param start is given the name and the spec
      */
-    public NewClusterDialog(Window owner, List<String> taken, Texts texts, ObjIntConsumer<String> start) {
+    public NewClusterDialog(Window owner, List<String> taken, Texts texts, BiConsumer<String, ClusterSpec> start) {
         super(
                 owner,
                 Icon.CLUSTER,
@@ -41,6 +45,7 @@ public final class NewClusterDialog extends RequestDialog {
         this.taken = taken;
         this.texts = texts;
         this.start = start;
+        memory = new MemoryField(Optional.empty(), texts);
         name.setId("new-cluster-name");
         name.setText(NewCluster.freeName(taken));
         remark.setWrapText(true);
@@ -50,7 +55,8 @@ public final class NewClusterDialog extends RequestDialog {
                 .addAll(
                         field(texts.get("newCluster.name"), name),
                         field(texts.get("newCluster.members"), sizes()),
-                        remark);
+                        remark,
+                        memory);
         choose(members);
     }
 
@@ -63,13 +69,22 @@ public final class NewClusterDialog extends RequestDialog {
     protected void send() {
         String typed = name.getText().strip();
         switch (NewCluster.check(typed, taken)) {
-            case GOOD -> {
-                close();
-                start.accept(typed, members);
-            }
+            case GOOD -> start(typed);
             case NO_NAME -> refuse(texts.get("newCluster.noName"));
             case TAKEN -> refuse(texts.get("newCluster.taken", typed));
         }
+    }
+
+    private void start(String cluster) {
+        ClusterSpec spec;
+        try {
+            spec = new ClusterSpec(OptionalInt.of(members), OptionalInt.empty()).withMemory(memory.value());
+        } catch (IllegalArgumentException _) {
+            refuse(texts.get("clusterMemory.invalid"));
+            return;
+        }
+        close();
+        start.accept(cluster, spec);
     }
 
     private HBox sizes() {

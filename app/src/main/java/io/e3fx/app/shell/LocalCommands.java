@@ -6,6 +6,7 @@ import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.local.MemoryDialog;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.PageHost;
@@ -69,9 +70,9 @@ final class LocalCommands implements LocalClustersView.Actions {
         List<String> taken = clusters.knownProperty().get().stream()
                 .map(LocalClusters.Known::name)
                 .toList();
-        new NewClusterDialog(host.window(), taken, texts, (name, members) -> {
+        new NewClusterDialog(host.window(), taken, texts, (name, spec) -> {
                     LocalViewModel cluster = clusters.named(name);
-                    cluster.start(members, endpoints -> show(cluster, endpoints));
+                    cluster.start(spec, endpoints -> show(cluster, endpoints));
                     place.showStart(cluster);
                 })
                 .show();
@@ -91,6 +92,11 @@ final class LocalCommands implements LocalClustersView.Actions {
     @Override
     public void stop(LocalClusters.Known known) {
         clusters.stop(known, problem -> problem.ifPresent(host::warn));
+    }
+
+    @Override
+    public void changeMemory(LocalClusters.Known known) {
+        new MemoryDialog(host.window(), clusters, known, texts).show();
     }
 
     @Override

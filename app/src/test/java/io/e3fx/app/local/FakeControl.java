@@ -2,6 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
@@ -37,7 +38,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Outcome start(int members, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());
         }

@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.cluster.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class LocalClusterControlTest {
         Path file = Files.createFile(folder.resolve("clusters"));
         Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
         LocalClusterControl control = new LocalClusterControl(file.resolve("default"), new ClusterTexts(chinese));
-        assertThat(control.start(3, _ -> {}, _ -> {}))
+        assertThat(control.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
                 .isInstanceOfSatisfying(
                         ClusterControl.Outcome.Failed.class,
                         failed -> assertThat(failed.sentence()).startsWith("无法使用文件夹"));

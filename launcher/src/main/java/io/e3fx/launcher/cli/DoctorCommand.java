@@ -16,7 +16,7 @@ import tools.jackson.core.JsonGenerator;
         name = "doctor",
         description = {
             "Check what a local cluster needs, and say what to do.",
-            "Java, the folder for data, disk speed, free space, open files, ports and who holds them."
+            "Java, the folder for data, disk speed, free space, alarms, open files, ports and who holds them."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {"0:a cluster can run", "1:something must be done first", "2:wrong arguments"},
@@ -36,7 +36,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure {
+    public Integer call() throws CommandFailure, InterruptedException {
         List<MachineFinding> findings = new MachineCheck(place.cluster(cluster.name())).findings();
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(out -> render(out, findings)));

@@ -6,7 +6,6 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.admin.MemberFaults;
-import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -121,7 +120,7 @@ final class MemberQueries {
         Optional<MemberFaults> faults = KnownCluster.faults(seen.member(), IMPATIENT);
         try {
             MemberStats stats = member.stats().value();
-            boolean isServing = member.health().value() == Health.HEALTHY;
+            boolean isServing = member.isReady();
             return new Told(seen, isServing, Optional.of(stats), root(member), faults);
         } catch (EtcdException _) {
             return new Told(seen, false, Optional.empty(), Optional.empty(), faults);

@@ -6,11 +6,13 @@ import io.e3fx.launcher.cli.terminal.Table.Cell;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberPorts;
 import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.ProcessMemory;
+import io.e3fx.launcher.cluster.StorageStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,13 +48,16 @@ final class PsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        ClusterStatus seen = place.existing(cluster.name()).look();
+        KnownCluster known = place.existing(cluster.name());
+        ClusterStatus seen = known.look();
+        StorageStatus storage = known.storage(seen);
         List<Line> lines = MemberQueries.of(seen).stream().map(PsCommand::line).toList();
         if (json.isWanted()) {
             NodeRuntime runtime = NodeRuntime.find();
-            place.console().out().println(JsonOption.text(out -> render(out, seen.layout(), runtime, lines)));
+            place.console().out().println(JsonOption.text(out -> render(out, seen.layout(), runtime, lines, storage)));
         } else {
             place.print(table(lines).lines(place.colours()));
+            place.print(StorageReport.problems(storage, place.colours()));
             place.print(FailedMember.lines(seen));
         }
         return ExitCode.OK;
@@ -138,7 +143,8 @@ final class PsCommand implements Callable<Integer> {
         return told.seen().state() instanceof MemberState.Died(var _, var lastWords) ? lastWords : Optional.empty();
     }
 
-    private static void render(JsonGenerator out, ClusterLayout layout, NodeRuntime runtime, List<Line> lines) {
+    private static void render(
+            JsonGenerator out, ClusterLayout layout, NodeRuntime runtime, List<Line> lines, StorageStatus storage) {
         out.writeStartArray();
         for (Line line : lines) {
             MemberQueries.Told told = line.told();
@@ -171,6 +177,7 @@ final class PsCommand implements Callable<Integer> {
                     "dataDirectory", told.seen().member().dataDirectory().toString());
             out.writeStringProperty("logFile", told.seen().member().logFile().toString());
             JsonOption.field(out, "lastWords", lastWords(told));
+            StorageReport.render(out, storage);
             out.writeEndObject();
         }
         out.writeEndArray();

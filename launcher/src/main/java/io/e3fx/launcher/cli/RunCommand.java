@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -77,6 +78,9 @@ final class RunCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "FILE", description = "Start with the contents of a file of 'save'.")
     private Optional<Path> from = Optional.empty();
 
+    @Mixin
+    private final MemoryOption memory = new MemoryOption();
+
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The program and its arguments.")
     private List<String> command = new ArrayList<>();
 
@@ -110,7 +114,11 @@ final class RunCommand implements Callable<Integer> {
     private ClusterSpec clusterSpec() {
         try {
             return new ClusterSpec(
-                    OptionalInt.of(members), OptionalInt.empty(), Optional.empty(), from.map(SavedCluster::new));
+                    OptionalInt.of(members),
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    memory.value(),
+                    from.map(SavedCluster::new));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -2,10 +2,12 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Keeping;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StorageStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +29,7 @@ import tools.jackson.core.JsonGenerator;
             "1:there is no such cluster, or it cannot be read",
             "2:wrong arguments",
             "3:it does not run",
-            "4:it runs, but not all members serve, or there is no leader"
+            "4:it runs, but not all members serve, there is no leader, an alarm is active or the disk is full"
         },
         footer = {"", "Examples:", "  e3fx status", "  e3fx status demo --json"})
 final class StatusCommand implements Callable<Integer> {
@@ -57,7 +59,8 @@ final class StatusCommand implements Callable<Integer> {
             KnownCluster known,
             ClusterStatus seen,
             List<MemberQueries.Told> members,
-            Optional<String> unprotectedKeyspace) {
+            Optional<String> unprotectedKeyspace,
+            StorageStatus storage) {
 
         Health health() {
             if (!seen.isRunning()) {
@@ -67,7 +70,7 @@ final class StatusCommand implements Callable<Integer> {
             if (serving == 0) {
                 return Health.NO_LEADER;
             }
-            return serving == members.size() ? Health.HEALTHY : Health.DEGRADED;
+            return serving == members.size() && storage.problems().isEmpty() ? Health.HEALTHY : Health.DEGRADED;
         }
 
         long serving() {
@@ -100,7 +103,8 @@ final class StatusCommand implements Callable<Integer> {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
         List<MemberQueries.Told> members = MemberQueries.of(seen);
-        Report report = new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members));
+        Report report =
+                new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members), known.storage(seen));
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(out -> render(out, report)));
         } else {
@@ -134,6 +138,8 @@ final class StatusCommand implements Callable<Integer> {
         report.unprotectedKeyspace()
                 .map(api -> "the %1$s keyspace is unprotected: enable %1$s auth too".formatted(api))
                 .ifPresent(line -> lines.add("  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
+        report.storage().quota().ifPresent(quota -> lines.add("  v3 data     " + StorageReport.usage(quota)));
+        StorageReport.problems(report.storage(), colours).forEach(line -> lines.add("  " + line));
         FailedMember.lines(report.seen()).forEach(line -> lines.add("  " + line));
         lines.add("  Kept by     " + keeper(report.seen()));
         lines.add("  Clients     "
@@ -160,7 +166,12 @@ final class StatusCommand implements Callable<Integer> {
                         .map(member ->
                                 member.name() + " (" + PsCommand.state(member).toLowerCase(Locale.ROOT) + ")")
                         .collect(Collectors.joining(", "));
-                yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count + "; not " + silent;
+                yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count
+                        + (silent.isEmpty() ? "" : "; not " + silent)
+                        + (report.storage().isDiskFull() ? "; disk full" : "")
+                        + report.storage().alarms().stream()
+                                .map(alarm -> "; alarm " + alarm)
+                                .collect(Collectors.joining());
             }
             case NO_LEADER ->
                 colours.paint(AnsiColours.Tone.BAD, "no leader")
@@ -206,6 +217,14 @@ final class StatusCommand implements Callable<Integer> {
         out.writeStringProperty("folder", report.known().folder().toString());
         out.writeNumberProperty("folderBytes", report.known().sizeBytes());
         JsonOption.field(out, "unprotectedKeyspace", report.unprotectedKeyspace());
+        Optional<SpaceQuota> quota = report.storage().quota();
+        JsonOption.field(
+                out, "v3Bytes", quota.stream().mapToLong(SpaceQuota::usedBytes).findAny());
+        JsonOption.field(
+                out,
+                "v3QuotaBytes",
+                quota.stream().mapToLong(SpaceQuota::quotaBytes).findAny());
+        StorageReport.render(out, report.storage());
         out.writeEndObject();
     }
 

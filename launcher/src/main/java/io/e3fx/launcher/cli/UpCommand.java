@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
+import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  e3fx up",
             "  e3fx up demo --members 5 --base-port 4001",
-            "  e3fx up --detach",
+            "  e3fx up --detach --memory 8g",
             "  e3fx up --fresh --yes",
             "  e3fx up copy --from monday.e3fx"
         })
@@ -53,6 +54,8 @@ final class UpCommand implements Callable<Integer> {
 
     /** Enough for a member with a long log, while the others serve; usually it takes a few seconds. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
 
     private final CommandContext place;
 
@@ -83,6 +86,9 @@ final class UpCommand implements Callable<Integer> {
                 "for all members that are started from now on."
             })
     private Optional<String> hostWhitelist = Optional.empty();
+
+    @Mixin
+    private final MemoryOption memory = new MemoryOption();
 
     @Option(
             names = {"-d", "--detach"},
@@ -132,9 +138,13 @@ final class UpCommand implements Callable<Integer> {
                 yes.confirmWipe(place, known);
                 known.wipe(KnownCluster.Extent.DATA);
             }
+            boolean isMemoryPending = isChangedWhileRunning(known);
             LocalCluster opened = LocalCluster.open(known.folder(), wished, NodeRuntime.find(), report);
             ending.closes(opened);
-            return serve(opened, report, ending);
+            if (isMemoryPending) {
+                report.memoryPending(known.name());
+            }
+            return serve(known, opened, report, ending);
         } catch (ClusterException e) {
             if (!ending.isUnderWay()) {
                 report.failed(e);
@@ -152,7 +162,17 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private int serve(LocalCluster opened, UpReport report, UpShutdown ending)
+    private boolean isChangedWhileRunning(KnownCluster known) throws ClusterException {
+        if (memory.value().isEmpty() || !known.exists()) {
+            return false;
+        }
+        ClusterStatus before = known.look();
+        return before.keeping() == ClusterStatus.Keeping.DETACHED
+                && before.isRunning()
+                && !before.layout().settings().memory().equals(memory.value());
+    }
+
+    private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown ending)
             throws ClusterException, InterruptedException {
         report.founded(opened.layout());
         opened.start();
@@ -160,17 +180,29 @@ final class UpCommand implements Callable<Integer> {
         if (detach) {
             opened.keepRunning();
             report.ready(opened, UpReport.Afterwards.DETACHED);
+            reportStorage(known, report);
             return opened.quorum().isThere() ? ExitCode.OK : ExitCode.FAILED;
         }
         report.ready(opened, opened.isKeptRunning() ? UpReport.Afterwards.AS_FOUND : UpReport.Afterwards.STOPPED);
         ending.serving();
-        opened.awaitDown();
+        do {
+            reportStorage(known, report);
+        } while (!opened.awaitDown(STORAGE_INTERVAL));
         return ExitCode.OK;
+    }
+
+    private static void reportStorage(KnownCluster known, UpReport report) throws InterruptedException {
+        try {
+            report.storage(known.storage(known.look()));
+        } catch (ClusterException _) {
+            // A corrupt cluster.json must not stop running members.
+        }
     }
 
     private ClusterSpec wished() {
         try {
-            return new ClusterSpec(wish(members), wish(basePort), hostWhitelist, from.map(SavedCluster::new));
+            return new ClusterSpec(
+                    wish(members), wish(basePort), hostWhitelist, memory.value(), from.map(SavedCluster::new));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Quorum;
+import io.e3fx.launcher.cluster.StorageStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -56,6 +57,7 @@ final class UpReport implements ClusterListener {
     private final Checklist checklist = new Checklist();
     private final RedrawnLines redrawn;
     private final List<ClusterEvent> early = new ArrayList<>();
+    private List<String> storageProblems = List.of();
     private boolean isFounded;
     private boolean isServing;
     private Supplier<Quorum> quorum = () -> new Quorum(0, 0);
@@ -179,6 +181,24 @@ final class UpReport implements ClusterListener {
                 });
         console.out().println(String.join(System.lineSeparator(), lines));
         isServing = true;
+    }
+
+    /** Reports alarms and a full disk when they appear, and when they are gone. */
+    synchronized void storage(StorageStatus storage) {
+        List<String> lines = StorageReport.problems(storage, colours);
+        boolean isUnknown = lines.isEmpty() && storage.quota().isEmpty();
+        if (isUnknown || lines.equals(storageProblems)) {
+            return;
+        }
+        storageProblems = lines;
+        (lines.isEmpty() ? List.of("no alarm is active, and the disk has space") : lines).forEach(this::news);
+    }
+
+    /** Says that running members keep the memory that they were started with. */
+    void memoryPending(String cluster) {
+        console.out()
+                .println("The memory is stored, but running members keep theirs: restart them with '"
+                        + UpCommand.line("down", cluster) + "' and '" + UpCommand.line(cluster) + "'.");
     }
 
     /** Why it could not be done. */

@@ -124,6 +124,13 @@ final class ClusterFiles {
         }
     }
 
+    /** Those of the members' last processes that still exist. */
+    List<ProcessHandle> runningProcesses() {
+        return runs().runs().values().stream()
+                .flatMap(run -> run.process().find().stream())
+                .toList();
+    }
+
     void saveRuns(ProcessTable runs) throws IOException {
         ReplacedFile.write(processes, runs.render());
     }

@@ -108,7 +108,7 @@ record ClusterOpening(
         if (remembered.isPresent() && (hasData(folder, remembered.get()) || Files.exists(files.initialSnapshot()))) {
             refuseOther(remembered.get(), wish);
             ClusterRecord cluster =
-                    remembered.get().with(remembered.get().settings().withHosts(wish.hostWhitelist()));
+                    remembered.get().with(remembered.get().settings().changedBy(wish));
             if (!cluster.equals(remembered.get())) {
                 files.save(cluster);
             }
@@ -118,7 +118,7 @@ record ClusterOpening(
         ClusterSettings settings = remembered
                 .map(ClusterRecord::settings)
                 .orElse(ClusterSettings.NONE)
-                .withHosts(wish.hostWhitelist());
+                .changedBy(wish);
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             PortPlan plan = PortPlan.founding(wanted.ports(), OtherClusterPorts.of(folder), PortProbe.ofLoopback());
@@ -187,9 +187,7 @@ record ClusterOpening(
      * @throws ClusterException with a line for the user
      */
     static void refuseRunning(ClusterFiles files, String name) throws ClusterException, InterruptedException {
-        List<ProcessHandle> running = files.runs().runs().values().stream()
-                .flatMap(run -> run.process().find().stream())
-                .toList();
+        List<ProcessHandle> running = files.runningProcesses();
         if (files.isMarkedToStay() && !running.isEmpty()) {
             throw new ClusterException("the cluster '" + name + "' runs: stop it with 'e3fx down " + name + "'");
         }
@@ -197,7 +195,8 @@ record ClusterOpening(
     }
 
     static ClusterException unusable(Path folder, IOException e) {
-        return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, reason(e)), e);
+        String remedy = DiskSpaceWait.namesFullDisk(reason(e)) ? "; free disk space and try again" : "";
+        return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, reason(e) + remedy), e);
     }
 
     /** The text of an exception for people: its kind stands where its message is a path alone. */
@@ -222,7 +221,7 @@ record ClusterOpening(
     }
 
     /** Waits for members that have lost their owner and end by themselves; kills a paused one, which cannot. */
-    private static void awaitEnd(Iterable<ProcessHandle> orphans) throws InterruptedException {
+    static void awaitEnd(Iterable<ProcessHandle> orphans) throws InterruptedException {
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
         for (ProcessHandle orphan : orphans) {
             if (Signals.isPaused(orphan.pid())) {

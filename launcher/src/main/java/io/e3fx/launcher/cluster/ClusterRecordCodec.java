@@ -28,6 +28,7 @@ final class ClusterRecordCodec {
             cluster.basePort().ifPresent(port -> json.writeNumberProperty("basePort", port));
             cluster.settings().token().ifPresent(token -> json.writeStringProperty("token", token));
             cluster.settings().hostWhitelist().ifPresent(hosts -> json.writeStringProperty("hostWhitelist", hosts));
+            cluster.settings().memory().ifPresent(size -> json.writeStringProperty("memory", size.toString()));
             json.writeArrayPropertyStart("members");
             for (ClusterRecord.Entry member : cluster.members()) {
                 json.writeStartObject();
@@ -79,6 +80,7 @@ final class ClusterRecordCodec {
         OptionalInt basePort = OptionalInt.empty();
         Optional<String> token = Optional.empty();
         Optional<String> hostWhitelist = Optional.empty();
+        Optional<MemberMemory> memory = Optional.empty();
         try (JsonParser json = SmallJson.parser(text)) {
             SmallJson.expect(json.nextToken(), JsonToken.START_OBJECT);
             while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -92,6 +94,7 @@ final class ClusterRecordCodec {
                     }
                     case "token" -> token = Optional.of(json.getString());
                     case "hostWhitelist" -> hostWhitelist = Optional.of(json.getString());
+                    case "memory" -> memory = Optional.of(MemberMemory.parse(json.getString()));
                     case "basePort" -> basePort = OptionalInt.of(json.getIntValue());
                     case "members" -> {
                         SmallJson.expect(json.currentToken(), JsonToken.START_ARRAY);
@@ -103,7 +106,7 @@ final class ClusterRecordCodec {
                 }
             }
         }
-        return new ClusterRecord(members, basePort, new ClusterSettings(token, hostWhitelist));
+        return new ClusterRecord(members, basePort, new ClusterSettings(token, hostWhitelist, memory));
     }
 
     private static ClusterRecord.Entry member(JsonParser json) {

@@ -12,11 +12,12 @@ import java.util.Optional;
  * @param token tells the cluster from others with the same ports, also from earlier clusters in the same folder; absent in
  *     clusters of earlier versions, which have the node's default
  * @param hostWhitelist host names that requests may ask for, separated by commas; absent: the node's default
+ * @param memory absent: the default of {@link NodeRuntime}
  */
-public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist) {
+public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist, Optional<MemberMemory> memory) {
 
     /** The node's defaults. */
-    static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), Optional.empty());
+    static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final int TOKEN_BYTES = 8;
 
@@ -24,12 +25,19 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
     ClusterSettings founding() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
-        return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist);
+        return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory);
     }
 
-    /** The same with this whitelist, if there is one. */
-    ClusterSettings withHosts(Optional<String> wished) {
-        return new ClusterSettings(token, wished.or(() -> hostWhitelist));
+    /** These settings, with those that the spec names replaced. */
+    ClusterSettings changedBy(ClusterSpec spec) {
+        return new ClusterSettings(
+                token,
+                spec.hostWhitelist().or(() -> hostWhitelist),
+                spec.memory().or(() -> memory));
+    }
+
+    ClusterSettings withMemory(Optional<MemberMemory> size) {
+        return new ClusterSettings(token, hostWhitelist, size);
     }
 
     /** The members' flags. */

@@ -18,10 +18,15 @@ import java.util.stream.IntStream;
  * @param basePort the first member's client port; each peer port is one above its client port, each next member ten above the
  *     last; without it members of a new cluster have the ports of every etcd example
  * @param hostWhitelist host names that requests may ask for, separated by commas; also changes an existing cluster
+ * @param memory also changes an existing cluster
  * @param from the snapshot that a new cluster begins with; without it the cluster begins empty
  */
 public record ClusterSpec(
-        OptionalInt members, OptionalInt basePort, Optional<String> hostWhitelist, Optional<SavedCluster> from) {
+        OptionalInt members,
+        OptionalInt basePort,
+        Optional<String> hostWhitelist,
+        Optional<MemberMemory> memory,
+        Optional<SavedCluster> from) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int USUAL_SIZE = 3;
@@ -55,12 +60,17 @@ public record ClusterSpec(
 
     /** A wish for members and ports alone. */
     public ClusterSpec(OptionalInt members, OptionalInt basePort) {
-        this(members, basePort, Optional.empty(), Optional.empty());
+        this(members, basePort, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A wish for this number of members and this base port. */
     public static ClusterSpec of(int members, int basePort) {
         return new ClusterSpec(OptionalInt.of(members), OptionalInt.of(basePort));
+    }
+
+    /** The same with this memory; empty leaves it as it is. */
+    public ClusterSpec withMemory(Optional<MemberMemory> size) {
+        return new ClusterSpec(members, basePort, hostWhitelist, size, from);
     }
 
     private static int mostBasePort(int members) {

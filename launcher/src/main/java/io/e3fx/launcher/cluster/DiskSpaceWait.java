@@ -94,9 +94,11 @@ final class DiskSpaceWait {
 
     private static boolean isOfFullDisk(ClusterEvent.Died died, long usableBytes) {
         return !died.exitCode().equals(KILLED)
-                && (usableBytes <= ENOUGH_BYTES
-                        || died.lastLogLines().stream()
-                                .anyMatch(line -> DISK_FULL.stream().anyMatch(line::contains)));
+                && (usableBytes <= ENOUGH_BYTES || died.lastLogLines().stream().anyMatch(DiskSpaceWait::namesFullDisk));
+    }
+
+    static boolean namesFullDisk(String message) {
+        return DISK_FULL.stream().anyMatch(message::contains);
     }
 
     private static Duration longer(Duration pause) {

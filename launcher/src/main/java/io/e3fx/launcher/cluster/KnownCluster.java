@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.admin.MemberFaults;
+import io.e3fx.launcher.client.admin.SpaceQuota;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,6 +28,9 @@ public final class KnownCluster {
     private static final Duration FAREWELL = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private static final ClientLimits QUICK =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
     private static final String NOTHING_RAN = "no member ran any more; it is stopped for good, and the data stays";
 
@@ -94,10 +98,10 @@ public final class KnownCluster {
             }
             return answer.get();
         }
+        if (order instanceof Order.Down && (files.isMarkedToStay() || look().isRunning())) {
+            return stopWithoutOwner();
+        }
         if (!files.isMarkedToStay()) {
-            if (order instanceof Order.Down && look().isRunning()) {
-                return endLeftBehind();
-            }
             throw new NotRunningException(name());
         }
         return takeOver(order, runtime);
@@ -105,32 +109,18 @@ public final class KnownCluster {
 
     /** Becomes the owner for as long as the order takes. Where nothing runs only a start is possible. */
     private String takeOver(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        Set<String> starting = switch (order) {
-            case Order.Start(var members) -> Set.copyOf(members);
-            case Order.Down() -> Set.of();
-            case Order.Stop _,
-                    Order.Kill _,
-                    Order.Pause _,
-                    Order.Resume _,
-                    Order.Isolate _,
-                    Order.Slow _,
-                    Order.Heal _,
-                    Order.Add _,
-                    Order.Remove _,
-                    Order.Wipe _ -> {
-                requireRunning();
-                yield Set.of();
-            }
-        };
-        boolean isDown = order instanceof Order.Down;
-        boolean isDead = !look().isRunning();
+        Set<String> starting = Set.of();
+        if (order instanceof Order.Start(var members)) {
+            starting = Set.copyOf(members);
+        } else {
+            requireRunning();
+        }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
-            if (!isDown && !cluster.isKeptRunning()) {
+            if (!cluster.isKeptRunning()) {
                 // All members were killed; those that the order starts are to stay, too.
                 cluster.keepRunning();
             }
-            String done = cluster.carryOut(order);
-            return isDead && isDown ? NOTHING_RAN : done;
+            return cluster.carryOut(order);
         }
     }
 
@@ -203,6 +193,39 @@ public final class KnownCluster {
             return new MemberAdmin(member, limits).unprotectedKeyspace();
         } catch (ClusterException _) {
             return Optional.empty();
+        }
+    }
+
+    /** The quota and alarms, according to the first member that responds in time, and whether the disk is full. */
+    public StorageStatus storage(ClusterStatus seen) throws InterruptedException {
+        boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
+                && folder.toFile().getTotalSpace() > 0;
+        for (ClusterStatus.Sighted member : seen.members()) {
+            if (member.state() instanceof MemberState.Up) {
+                try {
+                    SpaceQuota quota = new MemberAdmin(member.member(), QUICK).quota();
+                    return new StorageStatus(name(), Optional.of(quota), isDiskFull);
+                } catch (ClusterException _) {
+                    // The next member may respond.
+                }
+            }
+        }
+        return new StorageStatus(name(), Optional.empty(), isDiskFull);
+    }
+
+    /**
+     * Stores the memory for the next start of a cluster that is not running.
+     *
+     * @param memory empty for the default
+     * @throws ClusterException when it does not exist, is running, or its file cannot be written
+     */
+    public void setMemory(Optional<MemberMemory> memory) throws ClusterException, InterruptedException {
+        try (FileChannel _ = ClusterOpening.lock(files)) {
+            ClusterOpening.refuseRunning(files, name());
+            ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+            files.save(record.with(record.settings().withMemory(memory)));
+        } catch (IOException e) {
+            throw ClusterOpening.unusable(folder, e);
         }
     }
 
@@ -296,11 +319,14 @@ public final class KnownCluster {
         };
     }
 
-    /** Ends members that have lost their owner and do not end by themselves, because they are paused. */
-    private String endLeftBehind() throws ClusterException, InterruptedException {
+    /** Stops detached members, and paused ones that have lost their owner. Writes no file, so it works on a full disk. */
+    private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
-            ClusterOpening.refuseRunning(files, name());
-            return OrderHandler.ALL_STOPPED;
+            List<ProcessHandle> running = files.runningProcesses();
+            files.unmarkToStay();
+            running.forEach(ProcessHandle::destroy);
+            ClusterOpening.awaitEnd(running);
+            return running.isEmpty() ? NOTHING_RAN : OrderHandler.ALL_STOPPED;
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);
         }

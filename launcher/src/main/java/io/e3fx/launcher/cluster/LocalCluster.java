@@ -280,6 +280,11 @@ public final class LocalCluster implements AutoCloseable {
         handler.awaitDown();
     }
 
+    /** The same, but returns false when that has not happened in this time. */
+    public boolean awaitDown(Duration timeout) throws InterruptedException {
+        return handler.awaitDown(timeout);
+    }
+
     /** Stops all members at the same time, and returns when their processes are gone. */
     public void stop() throws InterruptedException {
         MembersShutdown.stop(all());

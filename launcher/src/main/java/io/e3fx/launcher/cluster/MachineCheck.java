@@ -46,7 +46,7 @@ public final class MachineCheck {
     }
 
     /** All findings; each comes after those that it depends on. Takes a second or two. */
-    public List<MachineFinding> findings() {
+    public List<MachineFinding> findings() throws InterruptedException {
         List<MachineFinding> findings = new ArrayList<>();
         findings.add(java(Runtime.version().feature(), System.getProperty("java.home")));
         findings.add(node());
@@ -57,6 +57,7 @@ public final class MachineCheck {
             findings.add(disk(folder));
             findings.add(space(folder));
         }
+        findings.addAll(alarms());
         findings.add(openFiles());
         findings.addAll(ports());
         return findings;
@@ -131,11 +132,22 @@ public final class MachineCheck {
     static MachineFinding space(long bytes) {
         String what = bytes / MIB + " MiB are free";
         if (bytes < FEW_BYTES) {
-            return MachineFinding.fail("space", what, "Make room: a member ends when the disk is full.");
+            return MachineFinding.fail("space", what, "Free disk space: a member exits when the disk is full.");
         }
         return bytes < ENOUGH_BYTES
-                ? MachineFinding.warn("space", what, "Make room for logs and snapshots: 1 GiB is enough.")
+                ? MachineFinding.warn(
+                        "space", what, "Free disk space: each member needs up to four times the size of its data.")
                 : MachineFinding.ok("space", what);
+    }
+
+    private List<MachineFinding> alarms() throws InterruptedException {
+        try {
+            StorageStatus storage = cluster.storage(cluster.look());
+            return storage.alarms().stream().map(storage::alarm).toList();
+        } catch (ClusterException _) {
+            // There is no cluster yet, or the finding about the ports reports its corrupt file.
+            return List.of();
+        }
     }
 
     private static MachineFinding openFiles() {

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.MemberFault;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.admin.MemberFaults;
+import io.e3fx.launcher.client.admin.SpaceQuota;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,10 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled. */
     Optional<String> unprotectedKeyspace() throws ClusterException, InterruptedException {
         return ask("does not report its auth status", AdminClient::unprotectedKeyspace);
+    }
+
+    SpaceQuota quota() throws ClusterException, InterruptedException {
+        return ask("does not report its quota", AdminClient::quota);
     }
 
     /** A client that may change the membership while auth is enabled; the caller closes it. */

@@ -3,7 +3,6 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.RefusedException;
-import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.net.URI;
@@ -57,7 +56,7 @@ record MemberList(List<MemberLayout> serving) {
             boolean isLeaderMissing = false;
             for (MemberLayout member : members) {
                 try {
-                    if (client.via(member.endpoint()).health().value() == Health.HEALTHY) {
+                    if (client.via(member.endpoint()).isReady()) {
                         serving.add(member);
                     } else {
                         isLeaderMissing = true;

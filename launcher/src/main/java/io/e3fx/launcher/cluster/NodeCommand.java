@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +41,9 @@ public record NodeCommand(List<String> arguments, Path stay) {
     /** By default a node keeps the whole history of the v3 keys, as etcd does; no operator compacts a local cluster. */
     private static final String KEPT_REVISIONS = "10000";
 
+    /** Each is as large as the data. */
+    private static final String KEPT_SNAPSHOTS = "2";
+
     public NodeCommand {
         arguments = List.copyOf(arguments);
     }
@@ -49,24 +53,47 @@ public record NodeCommand(List<String> arguments, Path stay) {
         String client = member.endpoint().toString();
         String peer = member.peerUrl().toString();
         List<String> flags = new ArrayList<>(List.of(
-                "--name", member.name(),
-                "--data-dir", member.dataDirectory().toString(),
-                "--listen-peer-urls", peer,
-                "--listen-client-urls", client,
-                "--initial-advertise-peer-urls", peer,
-                "--advertise-client-urls", client,
-                "--initial-cluster", cluster.initialCluster(member),
-                "--initial-cluster-state", state(member),
-                "--heartbeat-interval", HEARTBEAT_MILLIS,
-                "--election-timeout", ELECTION_MILLIS,
-                "--auto-compaction-mode", "revision",
-                "--auto-compaction-retention", KEPT_REVISIONS));
+                "--name",
+                member.name(),
+                "--data-dir",
+                member.dataDirectory().toString(),
+                "--listen-peer-urls",
+                peer,
+                "--listen-client-urls",
+                client,
+                "--initial-advertise-peer-urls",
+                peer,
+                "--advertise-client-urls",
+                client,
+                "--initial-cluster",
+                cluster.initialCluster(member),
+                "--initial-cluster-state",
+                state(member),
+                "--heartbeat-interval",
+                HEARTBEAT_MILLIS,
+                "--election-timeout",
+                ELECTION_MILLIS,
+                "--auto-compaction-mode",
+                "revision",
+                "--auto-compaction-retention",
+                KEPT_REVISIONS,
+                "--auto-compaction-near-quota",
+                "--max-snapshots",
+                KEPT_SNAPSHOTS));
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
         if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
-        return new NodeCommand(runtime.command(flags), files.stay());
+        return new NodeCommand(runtime.command(heapOptions(cluster.settings().memory()), flags), files.stay());
+    }
+
+    private static List<String> heapOptions(Optional<MemberMemory> memory) {
+        // The JVM's own default is a quarter of the RAM, or of a container's limit.
+        String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
+        // G1 gives a value of more than half a region whole regions, which would waste up to half of the heap.
+        boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);
+        return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }
 
     private static String state(MemberLayout member) {

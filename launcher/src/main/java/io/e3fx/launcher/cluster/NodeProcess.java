@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.File;
 import java.io.IOException;
@@ -350,7 +349,7 @@ final class NodeProcess {
     }
 
     private boolean isHealthy() throws EtcdException, InterruptedException {
-        return health.health().value() == Health.HEALTHY;
+        return health.isReady();
     }
 
     @FunctionalInterface

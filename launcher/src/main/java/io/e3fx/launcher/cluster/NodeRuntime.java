@@ -23,12 +23,15 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     private static final String JARS = "node-*.jar";
 
-    /** The heap bounds the keyspace of a member on somebody's desktop; three of them and an app fit into 2 GB. */
     private static final List<String> JVM_FLAGS = List.of(
-            "-XX:+UseSerialGC",
-            "-Xmx384m",
-            // Room for young objects: Java would take 128 MB, and keep them.
-            "-Xmn32m",
+            // A full collection of a large heap would outlast the election timeout.
+            "-XX:+UseG1GC",
+            // Keep the heap close to what the data needs: several members share the machine.
+            "-Xms32m",
+            "-XX:MaxNewSize=32m",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=40",
+            "-XX:GCTimeRatio=4",
             // Compile a method after 512 calls, not after 128: what runs only while three
             // members start on a few processors is not worth it.
             "-XX:Tier0InvokeNotifyFreqLog=9",

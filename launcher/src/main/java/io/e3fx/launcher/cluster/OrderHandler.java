@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Carries out orders on a cluster that this process owns, and reports the result of each. Thread-safe. */
 final class OrderHandler {
@@ -32,6 +33,11 @@ final class OrderHandler {
     /** Returns when an order to go down was carried out, or this was closed. */
     void awaitDown() throws InterruptedException {
         down.await();
+    }
+
+    /** The same, but false after this time. */
+    boolean awaitDown(Duration timeout) throws InterruptedException {
+        return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**

@@ -41,7 +41,12 @@ public final class TemporaryCluster implements AutoCloseable {
         ports = reserved;
         LocalCluster opened = LocalCluster.open(
                 home.folder(ClusterHome.DEFAULT_CLUSTER),
-                new ClusterSpec(spec.members(), OptionalInt.of(reserved.basePort()), Optional.empty(), spec.from()),
+                new ClusterSpec(
+                        spec.members(),
+                        OptionalInt.of(reserved.basePort()),
+                        Optional.empty(),
+                        spec.memory(),
+                        spec.from()),
                 runtime,
                 _ -> {});
         cluster = opened;

@@ -57,7 +57,7 @@ class AuthIT {
         }
     }
 
-    private static void send(MemberLayout member, String method, String path, String body) throws Exception {
+    static void send(MemberLayout member, String method, String path, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(member.endpoint() + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -49,6 +49,11 @@ class JsonFieldsIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(PATIENCE);
+            AuthIT.send(
+                    cluster.layout().members().getFirst(),
+                    "POST",
+                    "/v3/maintenance/alarm",
+                    "{\"action\":\"ACTIVATE\",\"alarm\":\"CORRUPT\",\"memberID\":1}");
             AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
             slowOne(cluster.layout().members());
             look();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,8 +43,23 @@ class UnwritableFolderIT {
         assertThat(ran.status()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out())
                 .startsWith("e3fx: cannot use the folder " + folder("default"))
-                .contains("No space left on device")
+                .contains("No space left on device", "free disk space")
                 .hasLineCount(1);
+    }
+
+    @Test
+    void statusNamesAFullDiskAndDownStillWorks() throws Exception {
+        String script = """
+                mount -t tmpfs -o size=16m none "$E3FX_HOME" && "$@" up -d -m 1 -p %d > /dev/null || exit
+                cat /dev/zero > "$E3FX_HOME/filler" 2> /dev/null
+                "$@" status; echo "status=$?"; "$@" down; echo "down=$?"; "$@" status
+                """.formatted(FreePorts.next());
+
+        CommandRun ran = runOn(script);
+
+        assertThat(ran.out())
+                .containsSubsequence(
+                        "degraded", "the disk is full", "Free disk space", "status=4", "down=0", "stopped");
     }
 
     @Test

@@ -158,7 +158,8 @@ class ClusterFilesTest {
         ClusterRecord.Entry displaced =
                 new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.FOUNDER, Optional.empty());
         ClusterRecord cluster = new ClusterRecord(List.of(displaced))
-                .with(new ClusterSettings(Optional.of("t"), Optional.of("kv.test")));
+                .with(new ClusterSettings(
+                        Optional.of("t"), Optional.of("kv.test"), Optional.of(new MemberMemory(1536))));
 
         files.save(cluster);
 

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member with the heap of a local cluster survives reads of all its data. Needs curl, which discards what it reads. */
+/** A member with a small heap survives reads of all its data. Needs curl, which discards what it reads. */
 @Tag("long")
 @Timeout(300)
 class LargeReadsIT {
@@ -64,7 +65,8 @@ class LargeReadsIT {
         List<Integer> ports = ClusterFixture.freePorts(2);
         new ClusterFiles(folder)
                 .save(ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1)))));
-        cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {});
+        cluster = LocalCluster.open(
+                folder, ClusterSpec.ANY.withMemory(Optional.of(new MemberMemory(384))), NodeRuntime.find(), _ -> {});
         cluster.start();
         cluster.awaitReady(ClusterFixture.PATIENCE);
         member = cluster.endpoints().getFirst().uri();

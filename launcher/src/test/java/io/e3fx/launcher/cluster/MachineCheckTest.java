@@ -28,7 +28,7 @@ class MachineCheckTest {
         }
     };
 
-    private List<MachineFinding> ports(PortProbe probe) {
+    private List<MachineFinding> ports(PortProbe probe) throws InterruptedException {
         return new MachineCheck(new KnownCluster(folder), probe)
                 .findings().stream()
                         .filter(found -> found.check().startsWith("port"))
@@ -36,7 +36,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void busyPortsOfAClusterThatIsNotThereAreAWarningWithTheirHolder() {
+    void busyPortsOfAClusterThatIsNotThereAreAWarningWithTheirHolder() throws InterruptedException {
         assertThat(ports(_ -> true)).extracting(MachineFinding::verdict).containsOnly(Verdict.OK);
         assertThat(ports(ALL_BUSY))
                 .hasSize(6)

@@ -25,9 +25,12 @@ class NodeCommandTest {
         assertThat(command().arguments())
                 .containsExactly(
                         "/opt/jdk 25/bin/java",
-                        "-XX:+UseSerialGC",
-                        "-Xmx384m",
-                        "-Xmn32m",
+                        "-XX:+UseG1GC",
+                        "-Xms32m",
+                        "-XX:MaxNewSize=32m",
+                        "-XX:MinHeapFreeRatio=20",
+                        "-XX:MaxHeapFreeRatio=40",
+                        "-XX:GCTimeRatio=4",
                         "-XX:Tier0InvokeNotifyFreqLog=9",
                         "-XX:-C1UpdateMethodData",
                         "-XX:+IgnoreUnrecognizedVMOptions",
@@ -35,6 +38,8 @@ class NodeCommandTest {
                         "-XX:+ExitOnOutOfMemoryError",
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",
+                        "-XX:ErgoHeapSizeLimit=2g",
+                        "-XX:G1HeapRegionSize=4m",
                         "-jar",
                         "/opt/it's/lib/node/node-1.jar",
                         "--name",
@@ -60,7 +65,10 @@ class NodeCommandTest {
                         "--auto-compaction-mode",
                         "revision",
                         "--auto-compaction-retention",
-                        "10000");
+                        "10000",
+                        "--auto-compaction-near-quota",
+                        "--max-snapshots",
+                        "2");
     }
 
     @Test

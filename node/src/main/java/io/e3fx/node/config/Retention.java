@@ -12,4 +12,7 @@ public sealed interface Retention {
 
     /** The history of this time, which is above zero. */
     record Period(Duration length) implements Retention {}
+
+    /** As {@code atMost}, but less when the history would fill the quota. */
+    record WithinQuota(Retention atMost) implements Retention {}
 }

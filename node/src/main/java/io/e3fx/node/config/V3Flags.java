@@ -37,6 +37,12 @@ final class V3Flags {
             "0",
             "How much history of the v3 keys is kept: hours or a time like 30m, or a number of revisions; all when 0.");
 
+    static final Flag<Boolean> COMPACTION_NEAR_QUOTA = used(
+            "auto-compaction-near-quota",
+            FlagTypes.SWITCH,
+            "false",
+            "Also compact, whatever the retention, when the history is about to fill the quota.");
+
     static final Flag<String> PROGRESS_INTERVAL = used(
             "watch-progress-notify-interval",
             FlagTypes.lenient(FlagTypes.DURATION),
@@ -55,6 +61,7 @@ final class V3Flags {
             QUOTA,
             COMPACTION_MODE,
             COMPACTION_RETENTION,
+            COMPACTION_NEAR_QUOTA,
             PROGRESS_INTERVAL,
             EXPERIMENTAL_PROGRESS_INTERVAL);
 
@@ -66,12 +73,13 @@ final class V3Flags {
     private V3Flags() {}
 
     static V3Api api(FlagValues settings) {
+        Retention retention = retention(settings).orElseGet(Retention.Everything::new);
         return new V3Api(
                 settings.value(GATEWAY) ? Gateway.SERVED : Gateway.OFF,
                 (int) Math.min(settings.value(MAX_TXN_OPS), Integer.MAX_VALUE),
                 settings.value(MAX_REQUEST_BYTES),
                 Math.max(0, settings.value(QUOTA)),
-                retention(settings).orElseGet(Retention.Everything::new),
+                settings.value(COMPACTION_NEAR_QUOTA) ? new Retention.WithinQuota(retention) : retention,
                 progressInterval(settings));
     }
 

@@ -1,14 +1,14 @@
 package io.e3fx.node.machine;
 
 /**
- * The memory of a member's process, and its parts: a quarter for the keys; a second one for an older state, which a snapshot
- * or a slow reader keeps alive, or for the next one while it is read; a third for what is on its way; the last for the
- * program itself and for the collector.
+ * The memory of a member's process, and its parts: one for the keys; as much again for an older state, which a snapshot or a slow
+ * reader keeps alive, or for the next one while it is read; the rest for requests in flight, the program and the garbage collector.
  *
  * @param bytes the largest heap that the Java runtime may use
  */
 public record Heap(long bytes) {
-    private static final int QUARTER = 4;
+    /** Beyond this size, requests in flight and the program need little more, so the keys get a larger share. */
+    private static final long SMALL_BYTES = 384L << 20;
 
     /** Below this the program itself has no room. */
     private static final long LEAST_BYTES = 48L << 20;
@@ -26,9 +26,9 @@ public record Heap(long bytes) {
         return new Heap(Runtime.getRuntime().maxMemory());
     }
 
-    /** How many bytes of keys there is room for; what the member tells the others. */
+    /** How many bytes of keys this member can hold: a quarter of the first 384 MiB and two fifths of the rest. */
     public long roomForKeys() {
-        return bytes / QUARTER;
+        return Math.min(bytes, SMALL_BYTES) / 4 + Math.max(0, bytes - SMALL_BYTES) / 5 * 2;
     }
 
     /**
@@ -58,21 +58,20 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that keys can be held that the cluster has already let in. Twice the room is no danger yet; the cluster
+     * Checks that keys can be held that the cluster has already let in. Half of the heap is no danger yet; the cluster
      * refuses more as soon as this member has told how much room it has.
      *
      * @param keyBytes what they take
      * @throws NoRoomException if they never can, with one line for the user
      */
     public void checkFor(long keyBytes) throws NoRoomException {
-        if (keyBytes > 2 * roomForKeys()) {
+        if (keyBytes > bytes / 2) {
             throw new NoRoomException("the keys of the cluster take "
                     + mebibytes(keyBytes)
                     + " MiB, too much for a heap of "
                     + mebibytes(bytes)
-                    + " MiB: start this member with -Xmx"
-                    + mebibytes(QUARTER * keyBytes)
-                    + "m or more");
+                    + " MiB: start this member with -Xmx%1$dm or more, or a local cluster with 'e3fx up --memory %1$dm'"
+                            .formatted(mebibytes(4 * keyBytes)));
         }
     }
 

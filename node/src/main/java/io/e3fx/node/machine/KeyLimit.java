@@ -79,7 +79,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
                 + whose
                 + " has room for "
                 + bytes
-                + ": delete keys, or give the members more heap (-Xmx)";
+                + ": delete keys, or give the members more heap (e3fx up --memory, or -Xmx)";
     }
 
     private static String name(ClusterMember member) {

@@ -37,6 +37,8 @@ public final class PeerNetwork implements AutoCloseable {
     /** The members whose release cannot share a cluster with this one; the log reports each once. */
     private final Set<MemberId> strangers = ConcurrentHashMap.newKeySet();
 
+    private final Set<MemberUrl> incompatibleUrls = ConcurrentHashMap.newKeySet();
+
     private volatile boolean isClosed;
 
     /**
@@ -87,7 +89,12 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to a URL where a member may be; the caller closes the connection. */
     public PeerLink link(MemberUrl url) {
-        return PeerLink.open(url.text(), () -> dial(List.of(url)), Optional::empty);
+        return PeerLink.open(url.text(), () -> dial(url), Optional::empty);
+    }
+
+    /** Whether a link to this URL has found another peer protocol there. */
+    public boolean isIncompatible(MemberUrl url) {
+        return incompatibleUrls.contains(url);
     }
 
     /**
@@ -116,6 +123,15 @@ public final class PeerNetwork implements AutoCloseable {
                                 + " release",
                         member);
             }
+            throw e;
+        }
+    }
+
+    private PeerConnection dial(MemberUrl url) throws IOException {
+        try {
+            return dial(List.of(url));
+        } catch (PeerSockets.OtherReleaseException e) {
+            incompatibleUrls.add(url);
             throw e;
         }
     }

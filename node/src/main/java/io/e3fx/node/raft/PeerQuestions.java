@@ -16,6 +16,7 @@ import io.e3fx.node.raft.peer.PeerMessages.View;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.tls.PeerTls;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 
 /**
  * The questions of a member before it takes part. Each goes to all peers at once, and blocks until the time is over at most.
+ * Each throws an {@link UncheckedIOException} when so many peers speak another protocol that the rest are no majority.
  */
 public final class PeerQuestions {
     private final PeerNetwork network;
@@ -96,9 +98,26 @@ public final class PeerQuestions {
                         .thenApply(bytes -> decoded(decode, bytes))
                         .exceptionally(_ -> Optional.empty()));
             }
-            return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+            List<T> responses =
+                    answers.stream().flatMap(answer -> answer.join().stream()).toList();
+            requireCompatible(calls);
+            return responses;
         } finally {
             links.forEach(PeerLink::close);
+        }
+    }
+
+    private void requireCompatible(List<Call> calls) {
+        List<String> incompatible = calls.stream()
+                .map(Call::url)
+                .filter(network::isIncompatible)
+                .map(MemberUrl::text)
+                .toList();
+        if (incompatible.size() > calls.size() / 2) {
+            throw new UncheckedIOException(
+                    new IOException("cannot form a quorum: an incompatible release of e3fx, or another"
+                            + " program, listens at " + String.join(" and ", incompatible)
+                            + "; stop all members, then start them with the same release"));
         }
     }
 

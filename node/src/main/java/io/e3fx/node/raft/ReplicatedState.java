@@ -165,7 +165,7 @@ final class ReplicatedState extends BaseStateMachine {
             applied = newest.get();
             newestIndex = applied.raftIndex();
             schedule.begin();
-            warnOfLittleRoom(applied.state().v2().store().bytes());
+            warnOfLittleRoom(applied.state().bytes());
             setLastAppliedTermIndex(TermIndex.valueOf(applied.raftTerm(), applied.raftIndex()));
         }
         listener.replaced(applied);
@@ -175,7 +175,7 @@ final class ReplicatedState extends BaseStateMachine {
         if (keyBytes > heap.roomForKeys()) {
             log.warn(
                     "the keys take {} bytes, and this heap has room for {}: the cluster refuses more"
-                            + " until keys are deleted or this member is started with more (-Xmx)",
+                            + " until keys are deleted or this member is started with more (e3fx up --memory, or -Xmx)",
                     keyBytes,
                     heap.roomForKeys());
         }

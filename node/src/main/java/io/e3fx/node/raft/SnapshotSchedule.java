@@ -8,6 +8,9 @@ package io.e3fx.node.raft;
 final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;
 
+    /** Large values fill the disk long before there are so many changes. */
+    private static final long MIN_BYTES = 64L << 20;
+
     /** A start applies fewer changes than these in no time. */
     private static final long MIN_CHANGES_AT_THE_END = 100;
 
@@ -35,7 +38,7 @@ final class SnapshotSchedule {
 
     /** Whether a snapshot is due, when the newest one is {@code snapshotBytes} long. */
     boolean isDue(long snapshotBytes) {
-        return changes >= maxChanges || (changes >= MIN_CHANGES && bytes > snapshotBytes);
+        return changes >= maxChanges || ((changes >= MIN_CHANGES || bytes >= MIN_BYTES) && bytes > snapshotBytes);
     }
 
     /** Whether a snapshot is due before this member stops, so that the next start has less to do. */

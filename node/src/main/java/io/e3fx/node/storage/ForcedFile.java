@@ -1,6 +1,7 @@
 package io.e3fx.node.storage;
 
 import java.io.File;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -13,6 +14,29 @@ import java.nio.file.StandardOpenOption;
 /** Writes files that are either whole and on the disk, or not there under their name. */
 public final class ForcedFile {
     private ForcedFile() {}
+
+    /** Syncs as it writes: one fsync of a large snapshot would delay the fsyncs of the Raft log for seconds. */
+    private static final class SyncingStream extends FilterOutputStream {
+        private static final long MAX_UNSYNCED_BYTES = 8L << 20;
+
+        private final FileChannel file;
+        private long unsyncedBytes;
+
+        SyncingStream(FileChannel file) {
+            super(Channels.newOutputStream(file));
+            this.file = file;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            out.write(bytes, offset, length);
+            unsyncedBytes += length;
+            if (unsyncedBytes > MAX_UNSYNCED_BYTES) {
+                file.force(false);
+                unsyncedBytes = 0;
+            }
+        }
+    }
 
     /** Puts the content of a file. */
     @FunctionalInterface
@@ -33,7 +57,7 @@ public final class ForcedFile {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE);
-                OutputStream out = Channels.newOutputStream(file)) {
+                OutputStream out = new SyncingStream(file)) {
             content.writeTo(out);
             file.force(true);
         }

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param compactedRevision the oldest one that can be read; -1 before the first compaction
  * @param sweptChanges how many changes at the beginning of the log need no look any more
  * @param bytes the memory that all versions take
+ * @param liveBytes the part of it that no compaction can free
  */
 public record Keyspace(
         PersistentList<KeyValue> live,
@@ -27,7 +28,8 @@ public record Keyspace(
         long revision,
         long compactedRevision,
         int sweptChanges,
-        long bytes) {
+        long bytes,
+        long liveBytes) {
     private static final Comparator<KeyValue> ORDER =
             Comparator.comparing(KeyValue::key).thenComparingLong(KeyValue::modRevision);
 
@@ -63,7 +65,8 @@ public record Keyspace(
                 revision,
                 compactedRevision,
                 sweptChanges,
-                bytes);
+                bytes,
+                live.stream().mapToLong(KeyValue::bytes).sum());
     }
 
     /** The pair of {@code key} now. */
@@ -198,12 +201,15 @@ public record Keyspace(
                 change.modRevision(),
                 compactedRevision,
                 sweptChanges,
-                bytes + change.bytes());
+                bytes + change.bytes(),
+                liveBytes
+                        + (change.isDeletion() ? 0 : change.bytes())
+                        - (isThere ? live.get(position).bytes() : 0));
     }
 
     /** This keyspace without what was replaced or deleted at or before {@code atRevision}. */
     Keyspace compacted(long atRevision) {
-        return new Keyspace(live, versions, log, revision, atRevision, 0, bytes);
+        return new Keyspace(live, versions, log, revision, atRevision, 0, bytes, liveBytes);
     }
 
     /** True while {@link #swept} has something to do. */
@@ -242,7 +248,8 @@ public record Keyspace(
                 revision,
                 compactedRevision,
                 isOld ? 0 : sweptChanges + 1,
-                keptBytes);
+                keptBytes,
+                liveBytes);
     }
 
     /** The position of {@code version} among {@link #versions}. */

@@ -17,7 +17,8 @@ class HeapTest {
     private final Heap heap = new Heap(384 * MIB);
 
     @Test
-    void quarterOfTheHeapIsForKeys() {
+    void largerHeapsGiveKeysALargerShare() {
+        assertThat(new Heap(2048 * MIB).roomForKeys() / MIB).isEqualTo(761);
         assertThat(heap.roomForKeys()).isEqualTo(96 * MIB);
     }
 
@@ -37,7 +38,7 @@ class HeapTest {
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
                 .isInstanceOf(NoRoomException.class)
                 .hasMessage("the keys of the cluster take 193 MiB, too much for a heap of 384 MiB:"
-                        + " start this member with -Xmx769m or more");
+                        + " start this member with -Xmx769m or more, or a local cluster with 'e3fx up --memory 769m'");
     }
 
     @Test

@@ -55,7 +55,7 @@ class KeyLimitTest {
         assertThat(error.etcdIndex()).isZero();
         assertThat(error.cause())
                 .hasToString("etcdserver: no space: the keys would take 437 bytes, and the heap of member m0"
-                        + " has room for 168: delete keys, or give the members more heap (-Xmx)");
+                        + " has room for 168: delete keys, or give the members more heap (e3fx up --memory, or -Xmx)");
     }
 
     @Test
@@ -195,7 +195,7 @@ class KeyLimitTest {
                         + " would take 711 bytes, and the heap of"
                         + " member m0 has room for 437: delete"
                         + " keys, or give the members more heap"
-                        + " (-Xmx)")));
+                        + " (e3fx up --memory, or -Xmx)")));
         assertThat(refused.next().v2().auth()).isEqualTo(Auth.UNTOUCHED);
     }
 

@@ -16,6 +16,13 @@ final class SnapshotScheduleTest {
     }
 
     @Test
+    void aFewLargeChangesMakeOneDue() {
+        schedule.applied(64, 64 << 20);
+        assertThat(schedule.isDue(1_000)).isTrue();
+        assertThat(schedule.isDue(64 << 20)).isFalse();
+    }
+
+    @Test
     void manyKeysWaitUntilTheLogIsLongerThanTheirSnapshot() {
         schedule.applied(99_998, 1_000);
         assertThat(schedule.isDue(1_000)).isFalse();

@@ -104,6 +104,7 @@ class CompletionTest {
                         "--help",
                         "--host-whitelist",
                         "--members",
+                        "--memory",
                         "--yes");
         assertThat(offered(shell, "ls", "-")).contains("--json").doesNotContain("--detach");
     }

@@ -54,8 +54,9 @@ class EjectionTest {
         assertThat(EJECTION.text(Format.SH))
                 .startsWith("#!/bin/sh\n")
                 .contains(
-                        "\n/jdk/bin/java -XX:+UseSerialGC ",
-                        " '-XX:AOTCache=/lib $x/node/node-1.aot' -jar '/lib $x/node/node-1.jar' --name etcd1"
+                        "\n/jdk/bin/java -XX:+UseG1GC ",
+                        " '-XX:AOTCache=/lib $x/node/node-1.aot' -XX:ErgoHeapSizeLimit=2g -XX:G1HeapRegionSize=4m"
+                                + " -jar '/lib $x/node/node-1.jar' --name etcd1"
                                 + " --data-dir '/tmp/it'\\''s ü $HOME 50%\\/demo/etcd1.etcd' ",
                         " </dev/null >>'/tmp/it'\\''s ü $HOME 50%\\/demo/etcd1.log' 2>&1 &\n")
                 .endsWith("\nwait\n");
@@ -78,7 +79,7 @@ class EjectionTest {
     void thePowershellScriptIsAsciiWhateverIsInThePaths() {
         String text = EJECTION.text(Format.POWERSHELL);
 
-        assertThat(text).matches("\\p{ASCII}*").contains("-FilePath '/jdk/bin/java' -ArgumentList ('-XX:+UseSerialGC ");
+        assertThat(text).matches("\\p{ASCII}*").contains("-FilePath '/jdk/bin/java' -ArgumentList ('-XX:+UseG1GC ");
         assertThat(text).contains("\"/tmp/it''s ' + [char]252 + ' $HOME 50%\\/demo/etcd1.etcd\"");
     }
 
@@ -148,7 +149,7 @@ class EjectionTest {
     void theUnitsKeepSystemdFromReplacingAnything() {
         assertThat(EJECTION.text(Format.SYSTEMD))
                 .contains("# e3fx-demo-etcd1.service\n[Unit]\n")
-                .contains("\nExecStart=/jdk/bin/java -XX:+UseSerialGC ")
+                .contains("\nExecStart=/jdk/bin/java -XX:+UseG1GC ")
                 .contains(
                         " \"/lib $$x/node/node-1.jar\" --name etcd1 --data-dir \"/tmp/it's ü $$HOME 50%%\\\\/demo/etcd1.etcd\" ");
     }

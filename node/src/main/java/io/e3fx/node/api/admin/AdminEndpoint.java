@@ -79,6 +79,7 @@ public final class AdminEndpoint implements Api {
         switch (exchange.target().path().substring(PREFIX.length())) {
             case "/raft" -> exchange.only("GET", this::details);
             case "/auth" -> exchange.only("GET", this::auth);
+            case "/quota" -> exchange.only("GET", this::quota);
             case "/leader" -> exchange.only("POST", this::makeLeader);
             case "/faults" -> faults.faults(exchange);
             case "/clock" -> faults.clock(exchange);
@@ -93,6 +94,23 @@ public final class AdminEndpoint implements Api {
             json.writeStartObject();
             EtcdApi.unprotected(state()).ifPresent(api -> json.writeStringProperty("unprotectedKeyspace", api.text()));
             json.writeEndObject();
+        }
+        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+    }
+
+    private void quota(ServerExchange exchange) {
+        State state = state();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
+            json.writeStartObject();
+            json.writeNumberProperty("usedBytes", state.v3().bytes());
+            json.writeNumberProperty("quotaBytes", state.v3QuotaBytes());
+            json.writeArrayPropertyStart("alarms");
+            state.v3().spaceQuota().alarms().stream()
+                    .map(alarm -> alarm.kind().name())
+                    .distinct()
+                    .forEach(json::writeString);
+            json.writeEndArray().writeEndObject();
         }
         exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
     }

@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JsonParser;
 
@@ -88,6 +90,25 @@ public final class AdminClient implements AutoCloseable {
                         Request.get(PATH + "auth"),
                         answer -> answer.json(parser -> field(parser, "unprotectedKeyspace")))
                 .value();
+    }
+
+    /** The size of the v3 store, its quota and the alarms, as this member has applied them. */
+    public SpaceQuota quota() throws EtcdException, InterruptedException {
+        return failover.ask(Request.get(PATH + "quota"), answer -> answer.json(AdminClient::quota))
+                .value();
+    }
+
+    private static SpaceQuota quota(JsonParser parser) throws IOException {
+        Map<String, Long> sizes = new HashMap<>();
+        List<String> alarms = new ArrayList<>();
+        JsonBody.object(parser, (name, p) -> {
+            switch (name) {
+                case "usedBytes", "quotaBytes" -> sizes.put(name, JsonBody.number(p));
+                case "alarms" -> alarms.addAll(JsonBody.array(p, JsonBody::string));
+                default -> p.skipChildren();
+            }
+        });
+        return new SpaceQuota(sizes.getOrDefault("usedBytes", 0L), sizes.getOrDefault("quotaBytes", 0L), alarms);
     }
 
     /**

@@ -397,6 +397,21 @@ public final class V2Client implements ClusterClient {
                 });
     }
 
+    /** Whether a member of e3fx is ready and has a quorum, whatever alarms are active. */
+    public boolean isReady() throws EtcdException, InterruptedException {
+        Request health = Request.get("/health").query("exclude", "NOSPACE");
+        String verdict = failover.ask(health, status -> status == UNAVAILABLE, Answer::text)
+                .value();
+        if (verdict.contains("ALARM")) {
+            // Only then, because without a leader this waits, where /health responds at once.
+            Request ready = Request.get("/readyz").query("exclude", "data_corruption");
+            return failover.ask(ready, status -> status == UNAVAILABLE, Answer::text)
+                    .value()
+                    .startsWith("ok");
+        }
+        return verdict.contains("\"true\"");
+    }
+
     /** The client URLs of all members, sorted, as {@code /v2/machines} gives them. */
     public Reply<List<String>> machines() throws EtcdException, InterruptedException {
         return failover.ask(

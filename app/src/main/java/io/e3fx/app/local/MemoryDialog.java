@@ -1,0 +1,45 @@
+package io.e3fx.app.local;
+
+import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.icons.Icon;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
+import javafx.stage.Window;
+
+/** Changes the memory of a stopped cluster. */
+public final class MemoryDialog extends RequestDialog {
+
+    private final LocalClusters clusters;
+    private final LocalClusters.Known cluster;
+    private final Texts texts;
+    private final MemoryField memory;
+
+    public MemoryDialog(Window owner, LocalClusters clusters, LocalClusters.Known cluster, Texts texts) {
+        super(
+                owner,
+                Icon.CLUSTER,
+                texts.get("clusterMemory.title", cluster.name()),
+                button(texts.get("clusterMemory.save"), ButtonBar.ButtonData.OK_DONE),
+                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        this.clusters = clusters;
+        this.cluster = cluster;
+        this.texts = texts;
+        memory = new MemoryField(cluster.memory(), texts);
+        content().getChildren().add(memory);
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return memory.input();
+    }
+
+    @Override
+    protected void send() {
+        try {
+            clusters.setMemory(cluster, memory.value(), problem -> problem.ifPresentOrElse(this::refuse, this::close));
+        } catch (IllegalArgumentException _) {
+            refuse(texts.get("clusterMemory.invalid"));
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.e3fx.app.local;
+
+import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.cluster.MemberMemory;
+import java.util.Optional;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+
+/** The input for the memory of a cluster's members, with its explanation. Empty means the default. */
+final class MemoryField extends VBox {
+
+    private final TextField input = new TextField();
+
+    MemoryField(Optional<MemberMemory> memory, Texts texts) {
+        input.setId("cluster-memory");
+        input.setText(memory.map(MemberMemory::toString).orElse(""));
+        input.setPromptText(texts.get("clusterMemory.default"));
+        getChildren()
+                .addAll(
+                        RequestDialog.field(texts.get("clusterMemory.field"), input),
+                        RequestDialog.sentence(texts.get("clusterMemory.hint")));
+        getStyleClass().add("field");
+    }
+
+    TextField input() {
+        return input;
+    }
+
+    /**
+     * The size that was entered.
+     *
+     * @throws IllegalArgumentException if it is not a size in the permitted range
+     */
+    Optional<MemberMemory> value() {
+        return Optional.of(input.getText()).filter(text -> !text.isBlank()).map(MemberMemory::parse);
+    }
+}

@@ -1,0 +1,36 @@
+package io.e3fx.launcher.cli;
+
+import io.e3fx.launcher.cluster.MemberMemory;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The {@code --memory} option. */
+final class MemoryOption {
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            converter = Converter.class,
+            description = {
+                "The maximum heap of each member, such as 512m or 8g; stored with the cluster.",
+                "v3 data may take 571 MiB with 2g, 2.3 GiB with 8g (default: 1/4 of the RAM, up to 2g)."
+            })
+    private Optional<MemberMemory> memory = Optional.empty();
+
+    Optional<MemberMemory> value() {
+        return memory;
+    }
+
+    static final class Converter implements ITypeConverter<MemberMemory> {
+        @Override
+        public MemberMemory convert(String text) {
+            try {
+                return MemberMemory.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.e3fx.launcher.cli;
+
+import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.MachineFinding;
+import io.e3fx.launcher.cluster.StorageStatus;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.core.JsonGenerator;
+
+/** The quota, alarms and a full disk, as {@code up}, {@code status} and {@code ps} print them. */
+final class StorageReport {
+
+    private StorageReport() {}
+
+    /** Each problem, and below it the remedy. */
+    static List<String> problems(StorageStatus storage, AnsiColours colours) {
+        List<String> lines = new ArrayList<>();
+        for (MachineFinding problem : storage.problems()) {
+            lines.add(colours.paint(AnsiColours.Tone.BAD, problem.what()));
+            problem.remedy().ifPresent(remedy -> lines.add("  " + remedy));
+        }
+        return lines;
+    }
+
+    static String usage(SpaceQuota quota) {
+        return Amounts.bytes(quota.usedBytes()) + " of " + Amounts.bytes(quota.quotaBytes()) + ", history included";
+    }
+
+    static void render(JsonGenerator out, StorageStatus storage) {
+        if (storage.alarms().isEmpty()) {
+            out.writeNullProperty("alarms");
+        } else {
+            out.writeArrayPropertyStart("alarms");
+            storage.alarms().forEach(out::writeString);
+            out.writeEndArray();
+        }
+        out.writeBooleanProperty("diskFull", storage.isDiskFull());
+    }
+}

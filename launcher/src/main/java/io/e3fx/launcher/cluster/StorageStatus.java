@@ -1,0 +1,53 @@
+package io.e3fx.launcher.cluster;
+
+import io.e3fx.launcher.client.admin.SpaceQuota;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether a cluster can store more, at one moment.
+ *
+ * @param cluster its name
+ * @param quota empty when no member responds
+ * @param isDiskFull whether the disk has less space than the next files of the Raft logs need
+ */
+public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean isDiskFull) {
+
+    static final long FULL_DISK_BYTES = 2L << 20;
+
+    /** The names of the active alarms. */
+    public List<String> alarms() {
+        return quota.map(SpaceQuota::alarms).orElse(List.of());
+    }
+
+    /** What keeps the cluster from taking writes, each with its remedy. */
+    public List<MachineFinding> problems() {
+        List<MachineFinding> problems = new ArrayList<>();
+        if (isDiskFull) {
+            problems.add(MachineFinding.fail(
+                    "disk",
+                    "the disk is full: a member exits when it cannot write its log",
+                    "Free disk space, then start the members that have exited."));
+        }
+        alarms().forEach(alarm -> problems.add(alarm(alarm)));
+        return problems;
+    }
+
+    /** The finding about one of {@link #alarms}. */
+    MachineFinding alarm(String alarm) {
+        String name = cluster.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + cluster;
+        String disarm = "; then run 'etcdctl alarm disarm'.";
+        return alarm.equals("NOSPACE")
+                ? MachineFinding.fail(
+                        "alarm",
+                        "alarm NOSPACE: v3 rejects writes that need space",
+                        "Delete keys and compact, or restart with more memory ('e3fx down%1$s', 'e3fx up%1$s --memory SIZE')"
+                                        .formatted(name)
+                                + disarm)
+                : MachineFinding.fail(
+                        "alarm",
+                        "alarm " + alarm + ": v3 rejects requests",
+                        "Compare the members with 'endpoint hashkv --cluster' and wipe one that differs" + disarm);
+    }
+}

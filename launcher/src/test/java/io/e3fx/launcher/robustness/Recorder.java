@@ -111,9 +111,9 @@ final class Recorder implements AutoCloseable {
         }
     }
 
-    /** Appends an entry of 1 KiB to the Raft log that changes no key and is not recorded. Returns whether it was acknowledged. */
+    /** Appends an entry of 2 KiB to the Raft log that changes no key and is not recorded. Returns whether it was acknowledged. */
     boolean padLog(int slot) {
-        Request.Put neverApplied = new Request.Put("padding", "x".repeat(1024), Request.NO_LEASE);
+        Request.Put neverApplied = new Request.Put("padding", "x".repeat(2048), Request.NO_LEASE);
         Request request = new Request.Txn("padding", Long.MAX_VALUE, List.of(neverApplied), List.of());
         return attempt(slot, channel -> Wire.send(kv(channel), request)).isPresent();
     }

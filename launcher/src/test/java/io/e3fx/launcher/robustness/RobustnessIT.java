@@ -115,7 +115,7 @@ class RobustnessIT {
         FaultyCluster.Meanwhile majorityWorks = () -> {
             workload.awaitPuts(puts);
             if (fault == Fault.LONG_PARTITION) {
-                workload.outgrowLog((slot + 1) % SIZE);
+                workload.outgrowLog(slot);
             }
             if (compacts) {
                 workload.compact((slot + 1) % SIZE);

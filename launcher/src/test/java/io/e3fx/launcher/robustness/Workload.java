@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +36,7 @@ final class Workload implements AutoCloseable {
     private static final long TTL_SECONDS = 2;
 
     /** Members keep 1,000 entries before their snapshot, and delete only whole files of 256 KiB. */
-    private static final int ENTRIES_UNTIL_PURGE = 1_400;
+    private static final int ENTRIES_UNTIL_PURGE = 1_200;
 
     private final Recorder recorder;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -73,9 +74,20 @@ final class Workload implements AutoCloseable {
     }
 
     /** Makes the Raft log grow until the members delete the entries that they have now. */
-    void outgrowLog(int slot) throws Exception {
-        for (int i = 0; i < ENTRIES_UNTIL_PURGE; i++) {
-            await("a transaction succeeds", PATIENCE, () -> recorder.padLog(slot));
+    void outgrowLog(int partitionedSlot) throws Exception {
+        // One client for each member, because a member puts concurrent requests into one entry.
+        AtomicLong entries = new AtomicLong();
+        List<Callable<Long>> padders = IntStream.range(0, SIZE)
+                .filter(slot -> slot != partitionedSlot)
+                .<Callable<Long>>mapToObj(slot -> () -> {
+                    while (entries.incrementAndGet() <= ENTRIES_UNTIL_PURGE) {
+                        await("a transaction succeeds", PATIENCE, () -> recorder.padLog(slot));
+                    }
+                    return entries.get();
+                })
+                .toList();
+        for (Future<Long> padder : threads.invokeAll(padders)) {
+            padder.get();
         }
     }
 

@@ -122,8 +122,8 @@ public final class ForceNewCluster {
             Applied start = snapshots
                     .readNewest(settings.heap())
                     .orElseGet(() -> new Applied(State.founding(founders.membership()), -1, 0));
-            return LogFiles.in(settings.storage().log())
-                    .fold(start, RaftLimits.of(settings.heap()).entryBytes(), ForceNewCluster::apply);
+            LogFiles files = LogFiles.in(settings.storage().log());
+            return files.fold(start, files.maxFileBytes(), ForceNewCluster::apply);
         } catch (CorruptDataException e) {
             throw new IOException("--force-new-cluster cannot read the data: " + e.getMessage(), e);
         }

@@ -7,7 +7,9 @@ import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.ApiServer;
 import io.e3fx.node.api.http.ApiSettings;
+import io.e3fx.node.api.http.JsonWebTokens;
 import io.e3fx.node.api.http.Readiness;
+import io.e3fx.node.api.http.RpcLimits;
 import io.e3fx.node.api.http.Rpcs;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.metrics.MetricsApi;
@@ -15,6 +17,7 @@ import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
 import io.e3fx.node.api.v2.WatchHub;
 import io.e3fx.node.api.v2.WatchLimits;
+import io.e3fx.node.api.v3.AuthSettings;
 import io.e3fx.node.api.v3.StoreFeed;
 import io.e3fx.node.api.v3.V3Api;
 import io.e3fx.node.api.v3.V3Limits;
@@ -39,7 +42,9 @@ import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
 import io.e3fx.node.storage.SecretFile;
 import io.e3fx.node.tls.PeerTls;
+import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
+import io.e3fx.node.tls.TokenSigner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -104,6 +109,9 @@ final class Node implements AutoCloseable {
             case REFUSED -> Optional.empty();
         };
         Instant startedAt = clock.instant();
+        for (SelfSignedCertificate certificate : config.access().selfSigned()) {
+            certificate.createIfNeeded(startedAt);
+        }
         ClientListeners listeners = new ClientListeners(config);
         ApiSettings apiSettings = listeners.forClients();
         Optional<PeerTls> peerTls = peerTls(config);
@@ -175,7 +183,7 @@ final class Node implements AutoCloseable {
 
         closedLast(new ApiServer(
                         apiSettings,
-                        ApiLimits.DEFAULT.withRequests(maxRequestBytes),
+                        apiLimits(config.access().grpc(), maxRequestBytes),
                         stats.metrics(),
                         apis,
                         rpcs(member, consensus, feed, config, maxRequestBytes)))
@@ -217,6 +225,27 @@ final class Node implements AutoCloseable {
         return effectiveBytes;
     }
 
+    private static ApiLimits apiLimits(NodeConfig.Grpc grpc, int maxRequestBytes) {
+        var keepalive = new RpcLimits.Keepalive(grpc.keepaliveInterval(), grpc.keepaliveTimeout());
+        return ApiLimits.DEFAULT.withRpc(maxRequestBytes, grpc.maxStreams(), keepalive);
+    }
+
+    private static AuthSettings authSettings(NodeConfig.Auth auth) {
+        return new AuthSettings(
+                auth.simpleTokenTtl(), auth.bcryptCost(), auth.jwt().flatMap(Node::jsonWebTokens));
+    }
+
+    /** Unusable keys do not prevent a start, because earlier releases never read them. */
+    private static Optional<JsonWebTokens> jsonWebTokens(NodeConfig.Jwt jwt) {
+        try {
+            TokenSigner signer = TokenSigner.read(jwt.method(), jwt.publicKey(), jwt.privateKey());
+            return Optional.of(new JsonWebTokens(jwt.method(), signer, jwt.ttl()));
+        } catch (IOException e) {
+            log.warn("--auth-token is ignored, this member uses simple tokens: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
     private static Rpcs rpcs(
             ServedMember member, RaftConsensus consensus, StoreFeed feed, NodeConfig config, int maxRequestBytes) {
         NodeConfig.V3Api v3 = config.access().v3Api();
@@ -226,7 +255,14 @@ final class Node implements AutoCloseable {
                 V3Limits.leaseSeconds(config.cluster().electionTimeout()));
         WatchSettings watching = new WatchSettings(
                 v3.progressInterval(), config.cluster().electionTimeout().multipliedBy(3));
-        Rpcs methods = V3Api.methods(member, consensus.memberChanges(), feed, consensus.leases(), limits, watching);
+        Rpcs methods = V3Api.methods(
+                member,
+                consensus.memberChanges(),
+                feed,
+                consensus.leases(),
+                limits,
+                watching,
+                authSettings(config.access().auth()));
         return switch (v3.gateway()) {
             case SERVED -> methods;
             case OFF -> methods.withoutGateway();

@@ -13,6 +13,7 @@ import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
 import io.e3fx.node.api.v2.WatchHub;
 import io.e3fx.node.api.v2.WatchLimits;
+import io.e3fx.node.api.v3.AuthSettings;
 import io.e3fx.node.api.v3.StoreFeed;
 import io.e3fx.node.api.v3.V3Api;
 import io.e3fx.node.api.v3.V3Limits;
@@ -101,7 +102,8 @@ public final class InMemoryNode implements AutoCloseable {
                         feed,
                         new Lessor(consensus, clock, System::nanoTime),
                         V3Limits.DEFAULT,
-                        WatchSettings.DEFAULT));
+                        WatchSettings.DEFAULT,
+                        AuthSettings.DEFAULT));
         consensus.propose(new Command.Publish(
                 self, NAME, settings.advertisedClientUrls(), new DataId(1), 1 << 30, clock.instant()));
         consensus.propose(new Command.DecideClusterVersion("3.4.0", clock.instant()));

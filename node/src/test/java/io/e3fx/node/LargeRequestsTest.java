@@ -13,7 +13,6 @@ import io.e3fx.node.api.http.GrpcClient;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,18 +63,7 @@ class LargeRequestsTest {
     }
 
     private StartedNode start(int member, String limit) throws Exception {
-        String clients = freeUrl();
-        return new StartedNode(
-                List.of(
-                        limit,
-                        "--name=m" + member,
-                        "--data-dir=" + folder.resolve("m" + member),
-                        "--initial-cluster=m0=" + peerUrls.get(0) + ",m1=" + peerUrls.get(1),
-                        "--initial-advertise-peer-urls=" + peerUrls.get(member),
-                        "--listen-peer-urls=" + peerUrls.get(member),
-                        "--listen-client-urls=" + clients,
-                        "--advertise-client-urls=" + clients),
-                Map.of());
+        return StartedNode.member(folder, peerUrls, member, limit);
     }
 
     private static void put(StartedNode node, String key, ByteString value) {

@@ -2,6 +2,7 @@ package io.e3fx.node;
 
 import io.e3fx.node.config.Invocation;
 import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.tls.TestTls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,8 +17,10 @@ import java.util.concurrent.CompletableFuture;
 /** A whole member in this process, started from flags and variables as {@link Main} does. */
 final class StartedNode implements AutoCloseable, TerminationListener {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslContext(TestTls.client("client"))
+            .build();
     private final Invocation.Run run;
     private final Node node;
 
@@ -39,6 +42,21 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         return new StartedNode(all, Map.of()).awaitReady();
     }
 
+    /** Starts the member with this index of a cluster of two. */
+    static StartedNode member(Path folder, List<String> peerUrls, int index, String... flags) throws Exception {
+        String clients = freeUrl();
+        List<String> all = new ArrayList<>(List.of(
+                "--name=m" + index,
+                "--data-dir=" + folder.resolve("m" + index),
+                "--initial-cluster=m0=" + peerUrls.get(0) + ",m1=" + peerUrls.get(1),
+                "--initial-advertise-peer-urls=" + peerUrls.get(index),
+                "--listen-peer-urls=" + peerUrls.get(index),
+                "--listen-client-urls=" + clients,
+                "--advertise-client-urls=" + clients));
+        all.addAll(List.of(flags));
+        return new StartedNode(all, Map.of());
+    }
+
     static String freeUrl() {
         return "http://127.0.0.1:" + FreePorts.next();
     }
@@ -48,16 +66,12 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         return this;
     }
 
-    List<String> warnings() {
-        return run.warnings();
-    }
-
     /** The port of the first client URL. */
     int port() {
         return run.config().urls().listenClient().getFirst().port();
     }
 
-    /** Takes a whole URL, or a path below the first client URL. */
+    /** Takes a whole URL, or a path below the first client URL. Presents the test client certificate over https. */
     HttpResponse<String> get(String target) throws IOException, InterruptedException {
         return client.send(request(target).build(), HttpResponse.BodyHandlers.ofString());
     }

@@ -34,18 +34,27 @@ final class ConfigAssembly {
             throw ConfigException.invalid(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly.");
         }
-        var access = new Access(
+        Storage storage = storage(settings, name);
+        return new NodeConfig(
+                name, urls, storage, cluster, access(settings, urls, storage.dataDir()), operation(settings));
+    }
+
+    private static Access access(FlagValues settings, Urls urls, Path dataDir) throws ConfigException {
+        List<NodeUrl> clientUrls = Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
+                .flatMap(List::stream)
+                .toList();
+        var forClients = TlsAssembly.selfSignedForClients(settings, dataDir, clientUrls);
+        var forPeers = TlsAssembly.selfSignedForPeers(settings, dataDir, urls.listenPeer());
+        return new Access(
                 settings.value(Flags.CORS),
                 settings.value(Flags.HOST_WHITELIST),
-                TlsAssembly.client(
-                        settings,
-                        Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics())
-                                .flatMap(List::stream)
-                                .toList()),
-                TlsAssembly.peer(settings, urls.listenPeer()),
+                TlsAssembly.client(settings, clientUrls, forClients),
+                TlsAssembly.peer(settings, urls.listenPeer(), forPeers),
                 settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
-                V3Flags.api(settings));
-        return new NodeConfig(name, urls, storage(settings, name), cluster, access, operation(settings));
+                V3Flags.api(settings),
+                ClientFlags.grpc(settings),
+                ClientFlags.auth(settings),
+                Stream.concat(forClients.stream(), forPeers.stream()).toList());
     }
 
     private static Operation operation(FlagValues settings) throws ConfigException {
@@ -100,9 +109,8 @@ final class ConfigAssembly {
         if (settings.urls(Flags.LISTEN_CLIENT_URLS).contains(url)) {
             return Optional.of("--listen-client-urls has it already");
         }
-        boolean hasCertificate =
-                !isEmpty(settings.value(TlsFlags.CERT_FILE)) && !isEmpty(settings.value(TlsFlags.KEY_FILE));
-        return url.scheme().isSecure() && !hasCertificate
+
+        return url.scheme().isSecure() && !TlsAssembly.hasClientCertificate(settings)
                 ? Optional.of("TLS needs --cert-file and --key-file")
                 : Optional.empty();
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of all flags: those with an effect here, in {@link V3Flags} and in {@link TlsFlags}, those without in {@link OtherFlags} and {@link OtherVersions}. */
+/** The table of all flags: those with an effect here, in {@link V3Flags}, {@link ClientFlags} and {@link TlsFlags}, those without in {@link OtherFlags} and {@link OtherVersions}. */
 final class Flags {
     static final Flag<String> NAME = used("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
     static final Flag<Path> DATA_DIR =
@@ -205,6 +205,7 @@ final class Flags {
                             VERSION,
                             HELP),
                     V3Flags.ALL,
+                    ClientFlags.ALL,
                     TlsFlags.ALL,
                     OtherFlags.ALL,
                     OtherVersions.FLAGS)

@@ -1,5 +1,6 @@
 package io.e3fx.node.config;
 
+import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +93,9 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param peerTls how members speak TLS with each other; empty when their URLs are http
      * @param v2Api whether the v2 API is served
      * @param v3Api how the v3 API is served
+     * @param grpc the settings of gRPC connections
+     * @param auth the settings of v3 logins
+     * @param selfSigned the certificates to create before {@code clientTls} and {@code peerTls} are opened
      */
     public record Access(
             List<String> cors,
@@ -99,13 +103,45 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             Optional<TlsSettings> clientTls,
             Optional<TlsSettings> peerTls,
             V2Api v2Api,
-            V3Api v3Api) {
+            V3Api v3Api,
+            Grpc grpc,
+            Auth auth,
+            List<SelfSignedCertificate> selfSigned) {
         /** Keeps copies of the lists. */
         public Access {
             cors = List.copyOf(cors);
+            selfSigned = List.copyOf(selfSigned);
             hostWhitelist = List.copyOf(hostWhitelist);
         }
     }
+
+    /**
+     * The settings of gRPC connections.
+     *
+     * @param maxStreams open calls on one connection, from 1 on
+     * @param keepaliveInterval the silence after which a client is pinged; zero for no pings
+     * @param keepaliveTimeout how long its response may take; zero for no pings
+     */
+    public record Grpc(int maxStreams, Duration keepaliveInterval, Duration keepaliveTimeout) {}
+
+    /**
+     * The settings of v3 logins.
+     *
+     * @param simpleTokenTtl the time after its last use at which a simple token expires
+     * @param bcryptCost of new passwords, 4 to 31
+     * @param jwt empty for simple tokens
+     */
+    public record Auth(Duration simpleTokenTtl, int bcryptCost, Optional<Jwt> jwt) {}
+
+    /**
+     * The settings of JSON web tokens.
+     *
+     * @param method an algorithm of RFC 7518, such as RS256, or EdDSA
+     * @param publicKey verifies tokens
+     * @param privateKey signs them; the shared secret of an HMAC
+     * @param ttl the time after a login at which its token expires
+     */
+    public record Jwt(String method, Optional<Path> publicKey, Optional<Path> privateKey, Duration ttl) {}
 
     /** Which changes of membership are taken. */
     public enum Reconfiguration {

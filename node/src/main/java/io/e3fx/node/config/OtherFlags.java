@@ -12,10 +12,6 @@ import java.util.List;
  * ConfigAssembly} reads it.
  */
 final class OtherFlags {
-    private static final Treatment AUTO_TLS =
-            new Refused("certificates are not made by this node, name some with --cert-file and --key-file");
-    private static final Treatment PEER_AUTO_TLS =
-            new Refused("certificates are not made by this node, name some with --peer-cert-file and --peer-key-file");
     private static final Treatment PEER_ADDRESS =
             new WithoutEffect("the address of a member is not compared with its certificate");
     private static final Treatment DISCOVERY =
@@ -24,7 +20,14 @@ final class OtherFlags {
     private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
     private static final Treatment V2V3 = new WithoutEffect("keys of the v2 API are never kept in the v3 store");
 
-    private static final Treatment V3 = new WithoutEffect("the v3 API works in its own way in this node");
+    private static final Treatment V3 =
+            new WithoutEffect("it tunes etcd's storage engine, which this member does not use");
+    private static final Treatment PINGS = new WithoutEffect("clients may ping at any rate");
+    private static final Treatment CORRUPTION =
+            new WithoutEffect("checksums of log and snapshots are always verified, but members do not compare hashes");
+    private static final Treatment CHECKPOINTS = new WithoutEffect("a new leader restarts the TTL of every lease");
+    private static final Treatment GATES = new WithoutEffect("members neither compare hashes nor checkpoint leases");
+    private static final Treatment PROFILES = new WithoutEffect("this member has no Go profiles; use the JDK's tools");
     private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
     private static final Treatment ELECTION = new WithoutEffect("elections work in their own way in this node");
     private static final Treatment LOGGING = new WithoutEffect("the log has one form, text in lines");
@@ -33,7 +36,7 @@ final class OtherFlags {
     static final Flag<String> LOGGER = new Flag<>("logger", FlagTypes.TEXT, "capnslog", LOGGING);
 
     private static final Treatment METRICS =
-            new WithoutEffect("metrics and profiles can't be configured in this version");
+            new WithoutEffect("the gRPC latency histograms of 'extensive' are always served");
     private static final Treatment UNUSED_PROXY = new WithoutEffect("this node has no proxy mode");
 
     static final Flag<Boolean> PEER_SKIP_ADDRESS =
@@ -45,8 +48,6 @@ final class OtherFlags {
     static final Flag<String> DISCOVERY_ENDPOINTS = new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY);
 
     static final List<Flag<?>> ALL = List.of(
-            new Flag<>("auto-tls", FlagTypes.SWITCH, "false", AUTO_TLS),
-            new Flag<>("peer-auto-tls", FlagTypes.SWITCH, "false", PEER_AUTO_TLS),
             PEER_SKIP_ADDRESS,
             new Flag<>("discovery-token", FlagTypes.TEXT, "", UNUSED_DISCOVERY),
             DISCOVERY_ENDPOINTS,
@@ -63,21 +64,16 @@ final class OtherFlags {
             new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),
             new Flag<>("backend-batch-interval", FlagTypes.DURATION, "0", V3),
             new Flag<>("backend-batch-limit", FlagTypes.INTEGER, "0", V3),
-            new Flag<>("max-concurrent-streams", FlagTypes.COUNT, "4294967295", V3),
-            new Flag<>("grpc-keepalive-min-time", FlagTypes.DURATION, "5s", V3),
-            new Flag<>("grpc-keepalive-interval", FlagTypes.DURATION, "2h", V3),
-            new Flag<>("grpc-keepalive-timeout", FlagTypes.DURATION, "20s", V3),
-            new Flag<>("auth-token", FlagTypes.TEXT, "simple", V3),
-            new Flag<>("auth-token-ttl", FlagTypes.COUNT, "300", V3),
-            new Flag<>("bcrypt-cost", FlagTypes.COUNT, "10", V3),
-            new Flag<>("experimental-initial-corrupt-check", FlagTypes.SWITCH, "false", V3),
-            new Flag<>("experimental-corrupt-check-time", FlagTypes.DURATION, "0s", V3),
+            new Flag<>("grpc-keepalive-min-time", FlagTypes.DURATION, "5s", PINGS),
+            new Flag<>("experimental-initial-corrupt-check", FlagTypes.SWITCH, "false", CORRUPTION),
+            new Flag<>("experimental-corrupt-check-time", FlagTypes.DURATION, "0s", CORRUPTION),
             new Flag<>("experimental-backend-bbolt-freelist-type", FlagTypes.TEXT, "array", V3),
-            new Flag<>("experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", V3),
-            new Flag<>("experimental-enable-lease-checkpoint-persist", FlagTypes.SWITCH, "false", V3),
+            new Flag<>("experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", CHECKPOINTS),
+            new Flag<>("experimental-enable-lease-checkpoint-persist", FlagTypes.SWITCH, "false", CHECKPOINTS),
             new Flag<>("experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
             new Flag<>("experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),
-            new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", METRICS),
+            new Flag<>("feature-gates", FlagTypes.NAMES, "", GATES),
+            new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", PROFILES),
             new Flag<>("metrics", FlagTypes.TEXT, "basic", METRICS),
             LOGGER,
             new Flag<>("log-package-levels", FlagTypes.TEXT, "", LOGGING),

@@ -25,9 +25,9 @@ final class OtherVersions {
             experimental-distributed-tracing-instance-id experimental-distributed-tracing-sampling-rate
             experimental-distributed-tracing-service-name experimental-downgrade-check-time
             experimental-snapshot-catch-up-entries grpc-additional-server-options
-            experimental-snapshot-catchup-entries experimental-warning-unary-request-duration feature-gates log-format
-            log-rotation-config-json max-learners peer-client-cert-file peer-client-key-file raft-read-timeout raft-write-timeout
-            self-signed-cert-validity snapshot-catchup-entries socket-options v2-deprecation warning-apply-duration
+            experimental-snapshot-catchup-entries experimental-warning-unary-request-duration log-format
+            log-rotation-config-json max-learners raft-read-timeout raft-write-timeout
+            snapshot-catchup-entries socket-options v2-deprecation warning-apply-duration
             warning-unary-request-duration
             """;
 

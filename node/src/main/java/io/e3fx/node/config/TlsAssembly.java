@@ -1,5 +1,6 @@
 package io.e3fx.node.config;
 
+import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
@@ -16,13 +17,14 @@ final class TlsAssembly {
     private TlsAssembly() {}
 
     /** The files for clients; empty when no URL to listen on is https. */
-    static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen) throws ConfigException {
+    static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
+            throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
         }
-        Path certificate = settings.value(TlsFlags.CERT_FILE);
-        Path key = settings.value(TlsFlags.KEY_FILE);
+        Path certificate = own.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.CERT_FILE));
+        Path key = own.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.KEY_FILE));
         checkPair(
                 certificate,
                 key,
@@ -40,25 +42,67 @@ final class TlsAssembly {
     }
 
     /** The files for other members; empty when the URLs to listen on, which are all of one scheme, are http. */
-    static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen) throws ConfigException {
+    static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
+            throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
         if (secure.isEmpty()) {
             return Optional.empty();
         }
-        Path certificate = settings.value(TlsFlags.PEER_CERT_FILE);
-        Path key = settings.value(TlsFlags.PEER_KEY_FILE);
+        Path certificate = own.map(SelfSignedCertificate::certificate).orElse(settings.value(TlsFlags.PEER_CERT_FILE));
+        Path key = own.map(SelfSignedCertificate::key).orElse(settings.value(TlsFlags.PEER_KEY_FILE));
         checkPair(
                 certificate,
                 key,
                 "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
                         .formatted(secure.get().text().substring("https://".length())));
+        if (own.isPresent()
+                && (peerCertificates(settings) != Certificates.NOT_ASKED
+                        || !(allowedPeer(settings) instanceof AllowedName.Any))) {
+            throw ConfigException.invalid(
+                    "--peer-auto-tls cannot authenticate members; give --peer-cert-file and --peer-key-file.");
+        }
         var clients = new Clients(
-                peerCertificates(settings),
+                own.isPresent() ? Certificates.UNVERIFIED : peerCertificates(settings),
                 peerCa(settings),
                 given(settings.value(TlsFlags.PEER_CRL_FILE)),
                 allowedPeer(settings));
-        return Optional.of(
-                new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
+        Optional<TlsSettings.KeyPair> outgoing = given(settings.value(TlsFlags.PEER_CLIENT_CERT_FILE))
+                .flatMap(file -> given(settings.value(TlsFlags.PEER_CLIENT_KEY_FILE))
+                        .map(keyFile -> new TlsSettings.KeyPair(file, keyFile)));
+        return Optional.of(new TlsSettings(
+                certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings), outgoing));
+    }
+
+    /** Whether there is a certificate for clients, given or self-signed. */
+    static boolean hasClientCertificate(FlagValues settings) {
+        return settings.value(TlsFlags.AUTO_TLS)
+                || (isGiven(settings.value(TlsFlags.CERT_FILE)) && isGiven(settings.value(TlsFlags.KEY_FILE)));
+    }
+
+    /** The certificate that --auto-tls asks for; empty if no URL needs one, or if files are given. */
+    static Optional<SelfSignedCertificate> selfSignedForClients(
+            FlagValues settings, Path dataDir, List<NodeUrl> listen) {
+        boolean isWanted = settings.value(TlsFlags.AUTO_TLS)
+                && settings.isDefault(TlsFlags.CERT_FILE)
+                && settings.isDefault(TlsFlags.KEY_FILE);
+        return isWanted ? selfSigned(settings, dataDir.resolve("fixtures", "client"), listen) : Optional.empty();
+    }
+
+    /** The same for --peer-auto-tls. */
+    static Optional<SelfSignedCertificate> selfSignedForPeers(FlagValues settings, Path dataDir, List<NodeUrl> listen) {
+        boolean isWanted = settings.value(TlsFlags.PEER_AUTO_TLS)
+                && settings.isDefault(TlsFlags.PEER_CERT_FILE)
+                && settings.isDefault(TlsFlags.PEER_KEY_FILE);
+        return isWanted ? selfSigned(settings, dataDir.resolve("fixtures", "peer"), listen) : Optional.empty();
+    }
+
+    private static Optional<SelfSignedCertificate> selfSigned(FlagValues settings, Path folder, List<NodeUrl> listen) {
+        List<String> hosts = listen.stream()
+                .map(url -> url.scheme().isSocket() ? "localhost" : url.host())
+                .distinct()
+                .toList();
+        int years = Math.clamp(settings.value(TlsFlags.SELF_SIGNED_YEARS), 1, 1000);
+        return secure(listen).map(_ -> new SelfSignedCertificate(folder, hosts, years));
     }
 
     private static Versions versions(FlagValues settings) throws ConfigException {
@@ -95,6 +139,9 @@ final class TlsAssembly {
                         "peer key/cert files",
                         List.of(TlsFlags.PEER_CERT_FILE, TlsFlags.PEER_KEY_FILE),
                         TlsFlags.PEER_CLIENT_CERT_AUTH)));
+        if (settings.isDefault(TlsFlags.PEER_CLIENT_CERT_FILE) != settings.isDefault(TlsFlags.PEER_CLIENT_KEY_FILE)) {
+            warnings.add("--peer-client-cert-file and --peer-client-key-file are ignored unless both are given.");
+        }
         if (clientCertificates(settings) == Certificates.NOT_ASKED) {
             for (Flag<?> flag : List.of(TlsFlags.CLIENT_CRL_FILE, TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)) {
                 if (!settings.isDefault(flag)) {

@@ -78,6 +78,29 @@ final class TlsFlags {
     static final Flag<Path> PEER_CA_FILE =
             path("peer-ca-file", "An old name of --peer-trusted-ca-file, which takes precedence.");
 
+    static final Flag<Path> PEER_CLIENT_CERT_FILE = path(
+            "peer-client-cert-file", "The certificate for connecting to other members; --peer-cert-file when empty.");
+    static final Flag<Path> PEER_CLIENT_KEY_FILE = path("peer-client-key-file", "Its private key in PEM.");
+    static final Flag<Boolean> AUTO_TLS = new Flag<>(
+            "auto-tls",
+            FlagTypes.SWITCH,
+            "false",
+            new Used(SECURITY, "Without --cert-file, use a self-signed certificate in DATA-DIR/fixtures/client."));
+    static final Flag<Boolean> PEER_AUTO_TLS = new Flag<>(
+            "peer-auto-tls",
+            FlagTypes.SWITCH,
+            "false",
+            new Used(
+                    SECURITY,
+                    "Without --peer-cert-file, use a self-signed certificate; members then do not verify each other."));
+    static final Flag<Long> SELF_SIGNED_YEARS = new Flag<>(
+            "self-signed-cert-validity",
+            FlagTypes.lenient(FlagTypes.COUNT),
+            "1",
+            new Used(
+                    SECURITY,
+                    "Years for which a self-signed certificate is valid; an expired one is replaced at the start."));
+
     /** All of them, in the order of the help. */
     static final List<Flag<?>> ALL = List.of(
             CERT_FILE,
@@ -97,7 +120,12 @@ final class TlsFlags {
             MIN_VERSION,
             MAX_VERSION,
             CA_FILE,
-            PEER_CA_FILE);
+            PEER_CA_FILE,
+            PEER_CLIENT_CERT_FILE,
+            PEER_CLIENT_KEY_FILE,
+            AUTO_TLS,
+            PEER_AUTO_TLS,
+            SELF_SIGNED_YEARS);
 
     private TlsFlags() {}
 

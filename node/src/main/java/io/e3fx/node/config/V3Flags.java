@@ -131,7 +131,7 @@ final class V3Flags {
     }
 
     /** Hours, or a duration with units; saturates at the 292 years that nanoseconds can count. */
-    private static Optional<Duration> period(String text) {
+    static Optional<Duration> period(String text) {
         String duration = NUMBER.matcher(text).matches() ? text + "h" : text;
         try {
             FlagTypes.DURATION.parse(duration);

@@ -30,12 +30,14 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private final Optional<X509CRL> revoked;
     private final AllowedName allowed;
     private final Consumer<String> refused;
+    private final boolean verifiesServers;
 
     private CertificateCheck(
-            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, AllowedName allowed, Consumer<String> refused) {
+            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, Clients clients, Consumer<String> refused) {
         this.signed = signed;
         this.revoked = revoked;
-        this.allowed = allowed;
+        this.allowed = clients.allowed();
+        this.verifiesServers = clients.certificates() != TlsSettings.Certificates.UNVERIFIED;
         this.refused = refused;
     }
 
@@ -56,7 +58,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         Optional<X509CRL> revoked = clients.revoked().isPresent()
                 ? Optional.of(list(clients.revoked().get()))
                 : Optional.empty();
-        return new CertificateCheck(signed, revoked, clients.allowed(), refused);
+        return new CertificateCheck(signed, revoked, clients, refused);
     }
 
     @Override
@@ -77,23 +79,29 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType) throws CertificateException {
-        check(chain, () -> signed.checkServerTrusted(chain, keyType));
+        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType, Socket socket) throws CertificateException {
-        check(chain, () -> signed.checkServerTrusted(chain, keyType, socket));
+        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyType, SSLEngine engine)
             throws CertificateException {
-        check(chain, () -> signed.checkServerTrusted(chain, keyType, engine));
+        checkServer(chain, () -> signed.checkServerTrusted(chain, keyType, engine));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return signed.getAcceptedIssuers();
+    }
+
+    private void checkServer(X509Certificate[] chain, Signatures signatures) throws CertificateException {
+        if (verifiesServers) {
+            check(chain, signatures);
+        }
     }
 
     private void check(X509Certificate[] chain, Signatures signatures) throws CertificateException {

@@ -45,7 +45,8 @@ final class KeyEncoding {
         return element(SEQUENCE, joined(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
     }
 
-    private static byte[] element(int tag, byte[] content) {
+    /** One DER element. */
+    static byte[] element(int tag, byte[] content) {
         var head = new ByteArrayOutputStream();
         head.write(tag);
         if (content.length < 0x80) {
@@ -59,7 +60,7 @@ final class KeyEncoding {
         return joined(head.toByteArray(), content);
     }
 
-    private static byte[] joined(byte[]... parts) {
+    static byte[] joined(byte[]... parts) {
         var all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);

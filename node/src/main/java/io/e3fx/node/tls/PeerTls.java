@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Both sides of TLS between members: each shows the certificate of the same files. The log names a refused certificate, once
+ * Both sides of TLS between members. The log names a refused certificate, once
  * until another reason comes. Thread-safe.
  */
 public final class PeerTls {
@@ -33,12 +33,24 @@ public final class PeerTls {
      * @throws IOException with one line for the user when one can't be read or they don't fit together
      */
     public static PeerTls open(TlsSettings files) throws IOException {
-        return new PeerTls(files);
+        try {
+            return new PeerTls(files);
+        } catch (IOException e) {
+            if (files.outgoing().isEmpty()) {
+                throw e;
+            }
+            // Earlier releases never read these two files, so they must not prevent a start.
+            PeerTls plain = new PeerTls(new TlsSettings(
+                    files.certificate(), files.key(), files.clients(), files.cipherSuites(), files.versions()));
+            LOG.warn("--peer-client-cert-file is ignored: {}", e.getMessage());
+            return plain;
+        }
     }
 
     /** {@return whether a caller must show a certificate} */
     public boolean requiresCertificates() {
-        return files.clients().certificates() != Certificates.NOT_ASKED;
+        return files.clients().certificates() == Certificates.REQUIRED
+                || files.clients().certificates() == Certificates.NAMES_USER;
     }
 
     /** {@return the versions of TLS, the best first} */

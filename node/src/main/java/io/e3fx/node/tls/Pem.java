@@ -5,18 +5,22 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.Key;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads certificates and keys in PEM. The reasons are etcd's. */
 final class Pem {
@@ -83,6 +87,41 @@ final class Pem {
                         : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input");
     }
 
+    /**
+     * Reads the first public key in a file, or else the key of its first certificate.
+     *
+     * @throws IOException with one line for the user
+     */
+    static PublicKey publicKey(Path path) throws IOException {
+        for (Block block : blocks(path)) {
+            if (block.label().equals("PUBLIC KEY")) {
+                var encoded = new X509EncodedKeySpec(content(path, block));
+                return decoded(factory -> factory.generatePublic(encoded))
+                        .orElseThrow(() -> wrong(path, "failed to parse public key"));
+            }
+        }
+        return certificates(path).getFirst().getPublicKey();
+    }
+
+    @FunctionalInterface
+    private interface KeyDecoder<K> {
+        K decode(KeyFactory factory) throws InvalidKeySpecException;
+    }
+
+    /** Tries each algorithm. */
+    private static <K extends Key> Optional<K> decoded(KeyDecoder<K> decoder) {
+        for (String algorithm : KEY_ALGORITHMS) {
+            try {
+                return Optional.of(decoder.decode(KeyFactory.getInstance(algorithm)));
+            } catch (InvalidKeySpecException _) {
+                // Of another algorithm, or of none.
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return Optional.empty();
+    }
+
     private static X509Certificate certificate(Path path, Block block) throws IOException {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -106,16 +145,8 @@ final class Pem {
         } catch (IllegalArgumentException e) {
             throw wrong(path, "tls: failed to parse private key");
         }
-        for (String algorithm : KEY_ALGORITHMS) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-            } catch (InvalidKeySpecException _) {
-                // Of another algorithm, or of none.
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-        throw wrong(path, "tls: failed to parse private key");
+        return decoded(factory -> factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8)))
+                .orElseThrow(() -> wrong(path, "tls: failed to parse private key"));
     }
 
     private static List<Block> blocks(Path path) throws IOException {

@@ -31,6 +31,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         Clients clients = files.clients();
         return Stream.of(
                         Stream.of(files.certificate(), files.key()),
+                        files.outgoing().stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())),
                         clients.trustedAuthorities().stream(),
                         clients.revoked().stream())
                 .flatMap(path -> path)
@@ -44,17 +45,13 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
      * @throws IOException with one line for the user when one can't be read or they don't fit together
      */
     static TlsCredentials read(TlsSettings files, Consumer<String> refused) throws IOException {
-        List<X509Certificate> chain = Pem.certificates(files.certificate());
-        PrivateKey key = Pem.privateKey(files.key());
         try {
-            if (!fits(key, chain.getFirst())) {
-                throw new IOException("tls: private key does not match public key ("
-                        + files.key()
-                        + ", "
-                        + files.certificate()
-                        + ")");
+            X509ExtendedKeyManager keys = keys(files.certificate(), files.key());
+            if (files.outgoing().isPresent()) {
+                TlsSettings.KeyPair outgoing = files.outgoing().get();
+                keys = new KeysByRole(keys, keys(outgoing.certificate(), outgoing.key()));
             }
-            return new TlsCredentials(keys(chain, key), trust(files.clients(), refused));
+            return new TlsCredentials(keys, trust(files.clients(), refused));
         } catch (GeneralSecurityException e) {
             throw new IOException("tls: " + e.getMessage() + " (" + files.certificate() + ")", e);
         }
@@ -79,8 +76,13 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         return signature.verify(signed);
     }
 
-    private static X509ExtendedKeyManager keys(List<X509Certificate> chain, PrivateKey key)
+    private static X509ExtendedKeyManager keys(Path certificate, Path keyFile)
             throws GeneralSecurityException, IOException {
+        List<X509Certificate> chain = Pem.certificates(certificate);
+        PrivateKey key = Pem.privateKey(keyFile);
+        if (!fits(key, chain.getFirst())) {
+            throw new IOException("tls: private key does not match public key (" + keyFile + ", " + certificate + ")");
+        }
         char[] none = {};
         KeyStore store = emptyStore();
         store.setKeyEntry("member", key, none, chain.toArray(X509Certificate[]::new));

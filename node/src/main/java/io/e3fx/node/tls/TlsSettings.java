@@ -12,13 +12,33 @@ import java.util.Optional;
  * @param clients which clients are taken
  * @param cipherSuites names of the suites of TLS 1.2 that are offered; empty for a safe choice
  * @param versions the TLS versions that are offered
+ * @param outgoing what a member presents when it connects to another one; empty for {@code certificate} and {@code key}
  */
-public record TlsSettings(Path certificate, Path key, Clients clients, List<String> cipherSuites, Versions versions) {
+public record TlsSettings(
+        Path certificate,
+        Path key,
+        Clients clients,
+        List<String> cipherSuites,
+        Versions versions,
+        Optional<KeyPair> outgoing) {
 
     /** Keeps a copy of the list. */
     public TlsSettings {
         cipherSuites = List.copyOf(cipherSuites);
     }
+
+    /** Settings with one certificate. */
+    public TlsSettings(Path certificate, Path key, Clients clients, List<String> cipherSuites, Versions versions) {
+        this(certificate, key, clients, cipherSuites, versions, Optional.empty());
+    }
+
+    /**
+     * A certificate and its private key, both in PEM.
+     *
+     * @param certificate the certificate and its intermediates
+     * @param key the private key
+     */
+    public record KeyPair(Path certificate, Path key) {}
 
     /**
      * The clients that are accepted.
@@ -77,6 +97,8 @@ public record TlsSettings(Path certificate, Path key, Clients clients, List<Stri
     public enum Certificates {
         /** They are not asked for one. */
         NOT_ASKED,
+        /** They are not asked for one, and a connecting member accepts any certificate ({@code --peer-auto-tls}). */
+        UNVERIFIED,
         /** Without a good one the handshake fails. */
         REQUIRED,
         /** The same, and its common name is that of a user ({@code --client-cert-auth}). */

@@ -202,17 +202,24 @@ class ConfigFileTest {
 
     @Test
     void durationIsANumberOfNanosecondsOrHasUnits() throws Exception {
-        assertThat(run("grpc-keepalive-interval: 7200000000000").warnings()).hasSize(1);
-        assertThat(run("grpc-keepalive-interval: 2h").warnings()).hasSize(1);
+        assertThat(run("grpc-keepalive-interval: 3600000000000")
+                        .config()
+                        .access()
+                        .grpc()
+                        .keepaliveInterval())
+                .hasHours(1);
+        assertThat(run("grpc-keepalive-interval: 3h").config().access().grpc().keepaliveInterval())
+                .hasHours(3);
     }
 
     @Test
     void aliasIsAReference() throws Exception {
-        assertThat(refused("""
+        assertThat(run("""
+                                        listen-peer-urls: https://localhost:1
                                         client-transport-security: &tls
                                           auto-tls: true
                                         peer-transport-security: *tls
-                                        """).line()).contains("--auto-tls can't be used");
+                                        """).config().access().selfSigned()).hasSize(1);
     }
 
     @Test
@@ -321,8 +328,7 @@ class ConfigFileTest {
         assertThat(refused("heartbeat-interval: 0").line())
                 .isEqualTo(
                         "error verifying flags, --heartbeat-interval must be >0 (set to 0ms). See 'e3fx node --help'.");
-        assertThat(refused("peer-transport-security: {auto-tls: true}").line())
-                .contains("--peer-auto-tls can't be used");
+        assertThat(refused("proxy: 'on'").line()).contains("--proxy can't be used");
     }
 
     @Test

@@ -51,7 +51,10 @@ class InvocationTest {
                         Optional.empty(),
                         V2Api.SERVED,
                         new V3Api(
-                                Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything(), Duration.ofMinutes(10))),
+                                Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything(), Duration.ofMinutes(10)),
+                        new NodeConfig.Grpc(Integer.MAX_VALUE, Duration.ofHours(2), Duration.ofSeconds(20)),
+                        new NodeConfig.Auth(Duration.ofMinutes(5), 10, Optional.empty()),
+                        List.of()),
                 new Operation(
                         new StandardInput.Ignored(),
                         NodeConfig.FaultOrders.REFUSED,
@@ -70,7 +73,15 @@ class InvocationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--tls-max-version=TLS1.4", "--watch-progress-notify-interval=5"})
+    @ValueSource(
+            strings = {
+                "--tls-max-version=TLS1.4",
+                "--watch-progress-notify-interval=5",
+                "--auth-token=jwt",
+                "--auth-token=other",
+                "--bcrypt-cost=3",
+                "--self-signed-cert-validity=x"
+            })
     void invalidValueThatEarlierReleasesAcceptIsIgnoredWithAWarning(String word) throws Exception {
         assertThat(config(word)).isEqualTo(config());
         assertThat(run(word).warnings()).singleElement().asString().contains(" is ignored: ");
@@ -157,7 +168,17 @@ class InvocationTest {
                         Optional.empty(),
                         Optional.empty(),
                         V2Api.OFF,
-                        new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50), Duration.ofMinutes(10))),
+                        new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50), Duration.ofMinutes(10)),
+                        new NodeConfig.Grpc(7, Duration.ofSeconds(1), Duration.ZERO),
+                        new NodeConfig.Auth(
+                                Duration.ofSeconds(60),
+                                4,
+                                Optional.of(new NodeConfig.Jwt(
+                                        "ES256",
+                                        Optional.of(Path.of("a")),
+                                        Optional.of(Path.of("b")),
+                                        Duration.ofHours(1)))),
+                        List.of()),
                 new Operation(
                         new StandardInput.EndsNode(Optional.of(Path.of("/run/stay"))),
                         NodeConfig.FaultOrders.TAKEN,
@@ -171,6 +192,12 @@ class InvocationTest {
                         "--max-snapshots=7",
                         "--enable-grpc-gateway=false",
                         "--max-txn-ops=256",
+                        "--max-concurrent-streams=7",
+                        "--grpc-keepalive-interval=1ms",
+                        "--grpc-keepalive-timeout=0",
+                        "--auth-token-ttl=60",
+                        "--bcrypt-cost=4",
+                        "--auth-token=jwt,pub-key=a,priv-key=b,sign-method=ES256,ttl=1h",
                         "--max-request-bytes=1000",
                         "--quota-backend-bytes=2000",
                         "--auto-compaction-mode=revision",
@@ -296,11 +323,11 @@ class InvocationTest {
 
     @Test
     void flagWithoutEffectIsAcceptedWithOneWarning() throws Exception {
-        assertThat(run("--max-wals", "7", "--auth-token=jwt", "--max-wals=8", "--logger=zap")
+        assertThat(run("--max-wals", "7", "--grpc-keepalive-min-time=1s", "--max-wals=8", "--logger=zap")
                         .warnings())
                 .containsExactly(
                         "--max-wals has no effect: this node looks after the files of its log itself.",
-                        "--auth-token has no effect: the v3 API works in its own way in this node.",
+                        "--grpc-keepalive-min-time has no effect: clients may ping at any rate.",
                         "--logger has no effect: the log has one form, text in lines.");
     }
 

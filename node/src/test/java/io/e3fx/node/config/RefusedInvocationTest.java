@@ -78,6 +78,7 @@ class RefusedInvocationTest {
                 "--listen-client-urls= | --advertise-client-urls is required when --listen-client-urls is set explicitly.",
                 "--log-outputs stderr,default | multi logoutput for \"default\" is not supported yet.",
                 "--log-outputs= | unknown log-output \"\" (only supports \"default\", \"stderr\", \"stdout\" and files).",
+                "--peer-auto-tls --peer-client-cert-auth --listen-peer-urls=https://localhost:1 | --peer-auto-tls cannot authenticate members; give --peer-cert-file and --peer-key-file.",
                 "--logger=foo | unknown logger option \"foo\".",
                 "--heartbeat-interval 0 | --heartbeat-interval must be >0 (set to 0ms).",
                 "--election-timeout 0 | --election-timeout must be >0 (set to 0ms).",
@@ -108,8 +109,6 @@ class RefusedInvocationTest {
             value = {
                 "--listen-peer-urls=unix://localhost:1 | --listen-peer-urls has unix://localhost:1, but local sockets are not supported between members, use an http or https URL.",
                 "--listen-peer-urls=unixs://localhost:1 | --listen-peer-urls has unixs://localhost:1, but local sockets are not supported between members, use an http or https URL.",
-                "--peer-auto-tls | --peer-auto-tls can't be used: certificates are not made by this node, name some with --peer-cert-file and --peer-key-file.",
-                "--auto-tls | --auto-tls can't be used: certificates are not made by this node, name some with --cert-file and --key-file.",
                 "--discovery=http://h:1/x | --discovery can't be used: discovery is not supported in this version, name the members with --initial-cluster.",
                 "--proxy=on | --proxy can't be used: proxy mode is not supported, every member takes every request.",
                 "--discovery-endpoints=h:1 | --discovery-endpoints can't be used: discovery is not supported in this version, name the members with --initial-cluster."

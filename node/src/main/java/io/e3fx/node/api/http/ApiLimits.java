@@ -18,7 +18,13 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8),
             new Head(4096, 64 << 10),
             Duration.ofMinutes(5),
-            new RpcLimits(2 << 20, new RequestBody.Bounds(3 << 20, 64 << 20), 100_000, 1_000, 100_000));
+            new RpcLimits(
+                    2 << 20,
+                    new RequestBody.Bounds(3 << 20, 64 << 20),
+                    100_000,
+                    1_000,
+                    100_000,
+                    RpcLimits.Keepalive.NONE));
 
     /** The room for the frame of a request, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
@@ -28,8 +34,8 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
         return bodyBytes / 4;
     }
 
-    /** These limits with v3 requests of another length. */
-    public ApiLimits withRequests(int requestBytes) {
+    /** These limits with the configured ones for v3; the number of streams is only lowered. */
+    public ApiLimits withRpc(int requestBytes, int maxStreams, RpcLimits.Keepalive keepalive) {
         int bytes = requestBytes + ENVELOPE_BYTES;
         RequestBody.Bounds json =
                 new RequestBody.Bounds(bytes / 2 * 3, rpc.json().drainedBytes());
@@ -37,7 +43,13 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
                 bodyBytes,
                 head,
                 idle,
-                new RpcLimits(bytes, json, rpc.streams(), rpc.framesPerSecond(), rpc.resetsPerSecond()));
+                new RpcLimits(
+                        bytes,
+                        json,
+                        Math.min(maxStreams, rpc.streams()),
+                        rpc.framesPerSecond(),
+                        rpc.resetsPerSecond(),
+                        keepalive));
     }
 
     /**

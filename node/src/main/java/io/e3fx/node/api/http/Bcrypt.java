@@ -18,8 +18,8 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
  * <p>Nobody has to close it: the threads end when they have nothing to do, and keep no process from ending.
  */
 public final class Bcrypt {
-    /** The cost, as etcd's. */
-    private static final int COST = 10;
+    /** As in etcd. */
+    public static final int DEFAULT_COST = 10;
 
     /** The form without the quirks of old implementations; those of etcd ({@code $2a}) are checked all the same. */
     private static final String FORM = "$2b";
@@ -52,10 +52,11 @@ public final class Bcrypt {
     /**
      * Hashes a new password with a salt of its own.
      *
+     * @param cost 4 to 31; each step doubles the time
      * @param form turns the hash into the caller's type
      */
-    public <T> CompletableFuture<T> hash(byte[] password, Function<String, T> form) {
-        return later(() -> form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, COST, random))));
+    public <T> CompletableFuture<T> hash(byte[] password, int cost, Function<String, T> form) {
+        return later(() -> form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, cost, random))));
     }
 
     /** Whether that hash was made of that password. */

@@ -46,6 +46,9 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
             setPort(inet.getPort());
         }
         setAcceptQueueSize(WAITING_CONNECTIONS);
+        if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
+            addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
+        }
     }
 
     private static ConnectionFactory[] protocols(

@@ -62,7 +62,14 @@ final class Gateway implements Api {
         if (method.kind() != Rpc.Kind.UNARY) {
             exchange.callback().leaveOut();
         }
-        Optional<Duration> timeout = exchange.header("Grpc-Timeout").flatMap(GrpcText::timeout);
+        String wait = exchange.header("Grpc-Timeout").orElse("");
+        Optional<Duration> given = GrpcText.gatewayTimeout(wait);
+        if (given.isEmpty() && !wait.isEmpty()) {
+            exchange.afterBody(() ->
+                    refuse(exchange, new CallStatus(StatusCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + wait)));
+            return;
+        }
+        Optional<Duration> timeout = given.filter(time -> !time.isZero());
         // Over HTTP/1.1 no answer comes before the end of the requests, so all are read first.
         exchange.readBody(
                 limits.json(),

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /** How gRPC writes texts and durations in headers. */
 final class GrpcText {
     private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
+    private static final Pattern GATEWAY_TIMEOUT = Pattern.compile("([+-]?[0-9]{1,18})([HMSmun])");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private GrpcText() {}
@@ -36,6 +37,17 @@ final class GrpcText {
         return matcher.matches()
                 ? Optional.of(Duration.of(Long.parseLong(matcher.group(1)), unit(matcher.group(2))))
                 : Optional.empty();
+    }
+
+    /** The same through the gateway, which also takes a sign and more digits. */
+    static Optional<Duration> gatewayTimeout(String text) {
+        Matcher matcher = GATEWAY_TIMEOUT.matcher(text);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        TemporalUnit unit = unit(matcher.group(2));
+        long max = unit.getDuration().toSeconds() > 0 ? Integer.MAX_VALUE : Long.MAX_VALUE;
+        return Optional.of(Duration.of(Math.clamp(Long.parseLong(matcher.group(1)), -1, max), unit));
     }
 
     private static TemporalUnit unit(String letter) {

@@ -127,6 +127,9 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
 
     /** Ends a call of which nothing but the status is known. */
     static void refuse(ServerExchange exchange, CallStatus status, Callback callback) {
+        if (status.code() == StatusCode.UNAUTHENTICATED) {
+            exchange.addHeader("WWW-Authenticate", status.message());
+        }
         exchange.response().setStatus(status.code().httpStatus());
         exchange.headers().add(ContentType.JSON.field());
         exchange.response().write(true, error(status), callback);

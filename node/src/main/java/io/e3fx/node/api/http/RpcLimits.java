@@ -1,5 +1,7 @@
 package io.e3fx.node.api.http;
 
+import java.time.Duration;
+
 /**
  * Bounds of the v3 API's transport.
  *
@@ -9,11 +11,31 @@ package io.e3fx.node.api.http;
  * @param framesPerSecond how many frames that carry no data a connection may send, pings and resets aside; one that sends
  *     more is closed
  * @param resetsPerSecond the same for the frames that cancel a call; a client may cancel all of its calls at once
+ * @param keepalive how dead connections are detected
  */
 public record RpcLimits(
-        int requestBytes, RequestBody.Bounds json, int streams, int framesPerSecond, int resetsPerSecond) {
+        int requestBytes,
+        RequestBody.Bounds json,
+        int streams,
+        int framesPerSecond,
+        int resetsPerSecond,
+        Keepalive keepalive) {
     /** The answer to a request for which others leave no room. */
     static final CallStatus NO_ROOM = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+
+    /**
+     * Pings from the server; none are sent unless both times are positive.
+     *
+     * @param interval the silence after which a client is pinged
+     * @param timeout how long its response may take before the connection is closed
+     */
+    public record Keepalive(Duration interval, Duration timeout) {
+        static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO);
+
+        boolean isEnabled() {
+            return interval.isPositive() && timeout.isPositive();
+        }
+    }
 
     static CallStatus tooLong(long bytes, int limit) {
         return new CallStatus(

@@ -32,7 +32,7 @@ final class Passwords {
 
     /** Hashes a new password, which is not empty. */
     CompletableFuture<V2PasswordHash> hash(String password) {
-        return bcrypt.hash(password.getBytes(UTF_8), V2PasswordHash::new);
+        return bcrypt.hash(password.getBytes(UTF_8), Bcrypt.DEFAULT_COST, V2PasswordHash::new);
     }
 
     /** Whether that password was found right before, with the users and roles as they are in {@code auth}. */

@@ -17,7 +17,6 @@ import java.util.Optional;
  * <p>As etcd's simple tokens they end with a place in the log: a member that has not come so far can't know them yet.
  */
 final class AuthTokens {
-    private static final Duration VALID = Duration.ofMinutes(5);
 
     /** The most tokens; beyond that the one that was used least recently goes. */
     private static final int MOST = 10_000;
@@ -61,10 +60,10 @@ final class AuthTokens {
     }
 
     /** The user of a token, which is valid for the whole time again from now on. */
-    synchronized Optional<V3User> user(String text, AuthStore auth, Instant now) {
+    synchronized Optional<V3User> user(String text, AuthStore auth, Instant now, Duration ttl) {
         String token = text.substring(0, Math.max(0, text.indexOf('.')));
         Login login = logins.get(token);
-        if (login == null || !now.isBefore(login.at().plus(VALID))) {
+        if (login == null || !now.isBefore(login.at().plus(ttl))) {
             return Optional.empty();
         }
         logins.put(token, new Login(login.command(), now));

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.JsonWebTokens;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;
 import java.time.InstantSource;
@@ -11,8 +12,9 @@ import java.util.Optional;
  *
  * @param tokens the valid tokens
  * @param clock tells how old they are
+ * @param settings which kind of token counts
  */
-record Callers(AuthTokens tokens, InstantSource clock) {
+record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
     /** The caller; empty when the token is invalid. */
     Optional<Caller> caller(Call call, AuthStore auth) {
         if (!auth.isEnabled()) {
@@ -20,16 +22,34 @@ record Callers(AuthTokens tokens, InstantSource clock) {
         }
         Optional<String> token = token(call);
         return token.isPresent()
-                ? tokens.user(token.get(), auth, clock.instant())
-                        .map(user -> new Caller.User(user.name(), auth.revision()))
+                ? holder(token.get(), auth)
                 : Optional.of(call.certifiedUser()
                         .<Caller>map(name -> new Caller.User(name, auth.revision()))
                         .orElseGet(Caller.Nobody::new));
     }
 
+    private Optional<Caller> holder(String token, AuthStore auth) {
+        if (settings.jwt().isPresent()) {
+            return settings.jwt()
+                    .get()
+                    .verify(token, clock.instant())
+                    .map(claims -> new Caller.User(claims.user(), claims.authRevision()));
+        }
+        return tokens.user(token, auth, clock.instant(), settings.simpleTokenTtl())
+                .map(user -> new Caller.User(user.name(), auth.revision()));
+    }
+
     /** Whether this member cannot know the caller yet, because the token is newer than what it has applied. */
     boolean isAhead(Call call, AuthStore auth) {
-        return auth.isEnabled() && token(call).filter(tokens::isAhead).isPresent();
+        if (!auth.isEnabled()) {
+            return false;
+        }
+        return settings.jwt().isEmpty()
+                ? token(call).filter(tokens::isAhead).isPresent()
+                : token(call)
+                        .flatMap(token -> JsonWebTokens.unverified(token, clock.instant()))
+                        .filter(claims -> claims.authRevision() > auth.revision())
+                        .isPresent();
     }
 
     /** Clients send it by either name, as in etcd. */

@@ -10,7 +10,10 @@ import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.node.api.http.BasicCredentials;
 import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.JsonWebTokens;
 import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.EtcdApi;
@@ -31,6 +34,9 @@ final class PasswordHashing {
 
     /** The length of a token, as in etcd: too long to be guessed. */
     private static final int TOKEN_LETTERS = 16;
+
+    private static final CallStatus VERIFY_ONLY =
+            new CallStatus(StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key");
 
     private final ServiceContext context;
     private final SecureRandom random = new SecureRandom();
@@ -53,7 +59,7 @@ final class PasswordHashing {
             } else if (user.get().password().isEmpty()) {
                 responder.refuse(Statuses.of(V3Refusal.NO_PASSWORD_USER));
             } else {
-                check(request, user.get().password().get(), responder);
+                check(request, user.get().password().get(), applied, responder);
             }
         });
     }
@@ -83,15 +89,34 @@ final class PasswordHashing {
     }
 
     private void check(
-            AuthenticateRequest request, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
+            AuthenticateRequest request,
+            V3PasswordHash password,
+            Applied applied,
+            Responder<AuthenticateResponse> responder) {
+        Optional<JsonWebTokens> jwt = context.callers().settings().jwt();
         ServiceContext.whenDone(
                 responder, context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()), isRight -> {
-                    if (isRight) {
-                        login(request.getName(), password, responder);
-                    } else {
+                    if (!isRight) {
                         responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
+                    } else if (jwt.isPresent()) {
+                        issue(jwt.get(), request.getName(), applied, responder);
+                    } else {
+                        login(request.getName(), password, responder);
                     }
                 });
+    }
+
+    /** The token names the auth revision at which the password was read, so any later change outdates it. */
+    private void issue(JsonWebTokens jwt, String user, Applied applied, Responder<AuthenticateResponse> responder) {
+        var claims = new JsonWebTokens.Claims(user, applied.state().v3Auth().revision());
+        jwt.issue(claims, context.callers().clock().instant())
+                .ifPresentOrElse(
+                        token -> responder.send(AuthenticateResponse.newBuilder()
+                                .setHeader(context.header(
+                                        applied, applied.state().v3().revision()))
+                                .setToken(token)
+                                .build()),
+                        () -> responder.refuse(VERIFY_ONLY));
     }
 
     private void login(String user, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
@@ -152,6 +177,12 @@ final class PasswordHashing {
                 ServiceContext.Consistency.LINEARIZABLE,
                 responder,
                 _ -> ServiceContext.whenDone(
-                        responder, context.bcrypt().hash(password.getBytes(UTF_8), V3PasswordHash::new), next));
+                        responder,
+                        context.bcrypt()
+                                .hash(
+                                        password.getBytes(UTF_8),
+                                        context.callers().settings().bcryptCost(),
+                                        V3PasswordHash::new),
+                        next));
     }
 }

@@ -25,8 +25,9 @@ public final class V3Api {
             StoreFeed feed,
             LeaseTimes leases,
             V3Limits limits,
-            WatchSettings watching) {
-        return new Rpcs(rpcs(member, changes, feed, leases, limits, watching));
+            WatchSettings watching,
+            AuthSettings auth) {
+        return new Rpcs(rpcs(member, changes, feed, leases, limits, watching, auth));
     }
 
     static List<Rpc<?, ?>> rpcs(
@@ -35,8 +36,10 @@ public final class V3Api {
             StoreFeed feed,
             LeaseTimes leases,
             V3Limits limits,
-            WatchSettings watching) {
-        ServiceContext context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), member.clock()));
+            WatchSettings watching,
+            AuthSettings auth) {
+        ServiceContext context =
+                new ServiceContext(member, feed.store(), new Callers(feed.tokens(), member.clock(), auth));
         RequiredLeader leader = new RequiredLeader(member.consensus(), watching.leaderPatience());
         LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();

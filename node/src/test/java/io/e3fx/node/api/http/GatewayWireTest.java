@@ -41,6 +41,15 @@ class GatewayWireTest {
         server.close();
     }
 
+    @ParameterizedTest
+    @CsvSource({"50S, 200", "0S, 200", "100000000000u, 200", "999999999999999999H, 200", "5, 400", "5s, 400", "x, 400"})
+    void timeoutHeaderIsReadAsInEtcd(String timeout, int status) throws Exception {
+        Answer answer = client.sendJson("POST", "/v3/echo/once", "{}", "Grpc-Timeout: " + timeout)
+                .answer();
+
+        assertThat(answer.status()).isEqualTo(status);
+    }
+
     @Test
     void anAnswerHasEtcdsFormAndHeaders() throws Exception {
         Answer answer = post("echo/once", "{\"key\":\"YQ==\",\"limit\":\"3\"}");

@@ -22,7 +22,7 @@ class CallersTest {
 
     private final AuthTokens tokens = new AuthTokens();
     private Instant now = START;
-    private final Callers callers = new Callers(tokens, () -> now);
+    private final Callers callers = new Callers(tokens, () -> now, AuthSettings.DEFAULT);
     private AuthStore auth = AuthStore.EMPTY;
 
     private record Known(Optional<String> token, Optional<String> certifiedUser) implements Call {
@@ -50,6 +50,17 @@ class CallersTest {
 
     private Optional<Caller> token(String text) {
         return callers.caller(new Known(Optional.of(text), Optional.of("cert")), auth);
+    }
+
+    @Test
+    void tokenExpiresAfterTheConfiguredTtl() {
+        Callers brief = new Callers(tokens, () -> now, new AuthSettings(Duration.ofSeconds(10), 10, Optional.empty()));
+        Known call = new Known(Optional.of("t.7"), Optional.empty());
+
+        now = now.plusSeconds(9);
+        assertThat(brief.caller(call, auth)).isPresent();
+        now = now.plusSeconds(10);
+        assertThat(brief.caller(call, auth)).isEmpty();
     }
 
     @Test

@@ -205,7 +205,8 @@ class RpcPermissionsTest {
                 served.feed,
                 lessor,
                 V3Limits.DEFAULT,
-                WatchSettings.DEFAULT)
+                WatchSettings.DEFAULT,
+                AuthSettings.DEFAULT)
                 .stream();
     }
 

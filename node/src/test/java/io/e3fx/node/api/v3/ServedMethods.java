@@ -61,7 +61,7 @@ final class ServedMethods {
                 1 << 30,
                 clock.instant()));
         readiness.ready();
-        context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), clock));
+        context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), clock, AuthSettings.DEFAULT));
         methods.addAll(new KvService(context, new V3Limits(128, 1000, 2)).methods());
         methods.addAll(new ClusterService(
                         context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()))

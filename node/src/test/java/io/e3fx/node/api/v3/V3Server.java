@@ -50,7 +50,8 @@ final class V3Server implements AutoCloseable {
                         served.feed,
                         lessor,
                         V3Limits.DEFAULT,
-                        watching));
+                        watching,
+                        AuthSettings.DEFAULT));
         server.start();
         client = new GrpcClient(server.ports().getFirst());
     }

@@ -331,7 +331,8 @@ class WatcherStreamTest {
                 member.self(), member.consensus(), member.administration(), member.stats(), readiness, member.clock());
         return new WatchTalk(
                 store,
-                new ServiceContext(behind, feed.store(), new Callers(feed.tokens(), member.clock())),
+                new ServiceContext(
+                        behind, feed.store(), new Callers(feed.tokens(), member.clock(), AuthSettings.DEFAULT)),
                 Duration.ofDays(1));
     }
 

@@ -1,0 +1,135 @@
+package io.e3fx.node.tls;
+
+import io.e3fx.node.files.UserFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
+import java.security.spec.RSAPublicKeySpec;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Signs and verifies by an algorithm of RFC 7518, section 3, or by EdDSA. Immutable. */
+public sealed interface TokenSigner {
+    /** The signature; empty if there is no private key. */
+    Optional<byte[]> sign(byte[] content) throws GeneralSecurityException;
+
+    /** Whether the signature is that of the content; a malformed one may throw instead. */
+    boolean verifies(byte[] content, byte[] signature) throws GeneralSecurityException;
+
+    /**
+     * Reads the keys, and checks that they fit the method and each other.
+     *
+     * @param method such as RS256
+     * @param publicKey in PEM; optional with an RSA private key, and unused by an HMAC
+     * @param privateKey in PEM, or the bytes of an HMAC's secret
+     * @throws IOException with one line for the user
+     */
+    static TokenSigner read(String method, Optional<Path> publicKey, Optional<Path> privateKey) throws IOException {
+        try {
+            if (method.startsWith("HS")) {
+                byte[] secret = privateKey.isPresent() ? UserFile.read(privateKey.get(), Pem.MAX_BYTES) : new byte[0];
+                if (secret.length == 0) {
+                    throw new IOException(method + " needs a priv-key that is not empty");
+                }
+                return new Hmac(new SecretKeySpec(secret, "HmacSHA" + method.substring(2)));
+            }
+            Optional<PrivateKey> signing =
+                    privateKey.isPresent() ? Optional.of(Pem.privateKey(privateKey.get())) : Optional.empty();
+            PublicKey verifying = publicKey.isPresent() ? Pem.publicKey(publicKey.get()) : derived(signing);
+            Asymmetric signer = new Asymmetric(method, verifying, signing);
+            signer.check();
+            return signer;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the keys do not fit " + method + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static PublicKey derived(Optional<PrivateKey> key) throws GeneralSecurityException, IOException {
+        if (key.isPresent() && key.get() instanceof RSAPrivateCrtKey rsa) {
+            return KeyFactory.getInstance("RSA")
+                    .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
+        }
+        throw new IOException("pub-key is missing");
+    }
+
+    /**
+     * A shared secret.
+     *
+     * @param secret names the algorithm, too
+     */
+    record Hmac(SecretKeySpec secret) implements TokenSigner {
+        @Override
+        public Optional<byte[]> sign(byte[] content) throws GeneralSecurityException {
+            Mac mac = Mac.getInstance(secret.getAlgorithm());
+            mac.init(secret);
+            return Optional.of(mac.doFinal(content));
+        }
+
+        @Override
+        public boolean verifies(byte[] content, byte[] signature) throws GeneralSecurityException {
+            return MessageDigest.isEqual(sign(content).orElseThrow(), signature);
+        }
+    }
+
+    /**
+     * A key pair.
+     *
+     * @param method such as RS256
+     * @param verifying the public key
+     * @param signing the private key, if this member issues tokens
+     */
+    record Asymmetric(String method, PublicKey verifying, Optional<PrivateKey> signing) implements TokenSigner {
+        @Override
+        public Optional<byte[]> sign(byte[] content) throws GeneralSecurityException {
+            if (signing.isEmpty()) {
+                return Optional.empty();
+            }
+            Signature signer = algorithm();
+            signer.initSign(signing.get());
+            signer.update(content);
+            return Optional.of(signer.sign());
+        }
+
+        @Override
+        public boolean verifies(byte[] content, byte[] signature) throws GeneralSecurityException {
+            Signature verifier = algorithm();
+            verifier.initVerify(verifying);
+            verifier.update(content);
+            return verifier.verify(signature);
+        }
+
+        private void check() throws GeneralSecurityException, IOException {
+            algorithm().initVerify(verifying);
+            byte[] content = {1};
+            Optional<byte[]> signature = sign(content);
+            if (signature.isPresent() && !verifies(content, signature.get())) {
+                throw new IOException("pub-key does not match priv-key");
+            }
+        }
+
+        private Signature algorithm() throws GeneralSecurityException {
+            String bits = method.substring(2);
+            return switch (method.substring(0, 2)) {
+                case "RS" -> Signature.getInstance("SHA" + bits + "withRSA");
+                case "ES" -> Signature.getInstance("SHA" + bits + "withECDSAinP1363Format");
+                case "PS" -> {
+                    Signature pss = Signature.getInstance("RSASSA-PSS");
+                    String digest = "SHA-" + bits;
+                    pss.setParameter(new PSSParameterSpec(
+                            digest, "MGF1", new MGF1ParameterSpec(digest), Integer.parseInt(bits) / 8, 1));
+                    yield pss;
+                }
+                default -> Signature.getInstance("EdDSA");
+            };
+        }
+    }
+}

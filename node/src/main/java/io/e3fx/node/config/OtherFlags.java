@@ -22,6 +22,7 @@ final class OtherFlags {
 
     private static final Treatment V3 =
             new WithoutEffect("it tunes etcd's storage engine, which this member does not use");
+    private static final Treatment LEARNERS = new WithoutEffect("a cluster has one learner at a time");
     private static final Treatment PINGS = new WithoutEffect("clients may ping at any rate");
     private static final Treatment CORRUPTION =
             new WithoutEffect("checksums of log and snapshots are always verified, but members do not compare hashes");
@@ -59,6 +60,7 @@ final class OtherFlags {
             new Flag<>("proxy", FlagTypes.oneOf("off", "readonly", "on"), "off", PROXY),
             new Flag<>("unsafe-no-fsync", FlagTypes.SWITCH, "false", FSYNC),
             new Flag<>("experimental-enable-v2v3", FlagTypes.TEXT, "", V2V3),
+            new Flag<>("max-learners", FlagTypes.lenient(FlagTypes.COUNT), "1", LEARNERS),
             new Flag<>("max-wals", FlagTypes.COUNT, "5", STORAGE),
             new Flag<>("initial-election-tick-advance", FlagTypes.SWITCH, "true", ELECTION),
             new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),

@@ -26,7 +26,7 @@ final class OtherVersions {
             experimental-distributed-tracing-service-name experimental-downgrade-check-time
             experimental-snapshot-catch-up-entries grpc-additional-server-options
             experimental-snapshot-catchup-entries experimental-warning-unary-request-duration log-format
-            log-rotation-config-json max-learners raft-read-timeout raft-write-timeout
+            log-rotation-config-json raft-read-timeout raft-write-timeout
             snapshot-catchup-entries socket-options v2-deprecation warning-apply-duration
             warning-unary-request-duration
             """;

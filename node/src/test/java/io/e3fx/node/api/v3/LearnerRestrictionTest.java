@@ -55,7 +55,8 @@ class LearnerRestrictionTest {
                 voter.feed,
                 new Lessor(voter.consensus, learner.clock(), System::nanoTime),
                 new V3Limits(128, 1000, 2),
-                new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3)));
+                new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3)),
+                AuthSettings.DEFAULT);
     }
 
     @Test

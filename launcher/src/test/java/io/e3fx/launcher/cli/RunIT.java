@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code e3fx run} in a process of its own, and the other commands on its cluster. */
 @Timeout(300)
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "its commands are POSIX shell scripts")
 class RunIT {
 
     /** Prints its variables, then exits with the status that it reads. */

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -238,7 +239,14 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                                 member.id().equals(self) || known.voters().contains(member.id()))
                         .toList();
         };
-        return peers.stream().map(RatisPeers::peer).toList();
+        List<RaftPeer> first =
+                new ArrayList<>(peers.stream().map(RatisPeers::peer).toList());
+        if (peers.stream().noneMatch(member -> member.id().equals(self))) {
+            // It was removed, but its vote may still be needed to commit the configuration without it.
+            first.add(RatisPeers.peer(
+                    self, "localhost", settings.port().listen().getFirst().getPort()));
+        }
+        return first;
     }
 
     /**

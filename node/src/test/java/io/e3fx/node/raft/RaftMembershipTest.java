@@ -163,6 +163,46 @@ class RaftMembershipTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatJoinedRestartsInTheMiddleOfItsRemoval(boolean leads) throws Exception {
+        try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
+            MemberId founder = cluster.leader();
+            MemberId joined = cluster.add(founder);
+            cluster.join(joined, founder);
+            cluster.awaitVoters(founder, joined);
+            if (leads) {
+                // Ratis rejects a transfer until the new configuration is committed.
+                RaftCluster.await(
+                        "it leads",
+                        () -> cluster.member(joined)
+                                .administration()
+                                .makeLeader(joined)
+                                .handle((_, failure) -> failure == null)
+                                .join());
+            }
+            var _ = cluster.member(joined).propose(new Command.RemoveMember(joined, RaftCluster.NOW));
+            RaftCluster.await(
+                    "it knows",
+                    () -> cluster.member(joined)
+                            .applied()
+                            .state()
+                            .membership()
+                            .removed()
+                            .contains(joined));
+            cluster.stop(founder);
+            cluster.stop(joined);
+
+            cluster.start(joined);
+            cluster.start(founder);
+            RaftCluster.await("it ends", () -> cluster.removed.contains(joined));
+            cluster.stop(joined);
+            cluster.set(founder, "/a", "1");
+            assertThat(cluster.voters(founder)).containsExactly(founder);
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
     @Test
     void aMemberThatRestartsWhileItLosesItsVoteStillGrantsIt() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {

@@ -175,7 +175,8 @@ final class JsonReader {
         Base64.Decoder decoder = isForUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
         try {
             ByteBuffer decoded = decoder.decode(base64);
-            return Optional.of(UnsafeByteOperations.unsafeWrap(decoded.array(), decoded.arrayOffset(), decoded.limit()));
+            return Optional.of(
+                    UnsafeByteOperations.unsafeWrap(decoded.array(), decoded.arrayOffset(), decoded.limit()));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -24,10 +24,14 @@ public final class RatisPeers {
     /** A member, as Ratis writes it into its log; {@link io.e3fx.node.peer.PeerNetwork} knows its real address. */
     public static RaftPeer peer(ClusterMember member) {
         MemberUrl url = member.peerUrls().getFirst();
-        String host = url.host().contains(":") ? "[" + url.host() + "]" : url.host();
+        return peer(member.id(), url.host(), url.port());
+    }
+
+    /** The same for a member that is not in the membership. */
+    public static RaftPeer peer(MemberId member, String host, int port) {
         return RaftPeer.newBuilder()
-                .setId(peerId(member.id()))
-                .setAddress(host + ":" + url.port())
+                .setId(peerId(member))
+                .setAddress((host.contains(":") ? "[" + host + "]" : host) + ":" + port)
                 .build();
     }
 }

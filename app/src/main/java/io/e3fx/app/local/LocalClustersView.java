@@ -57,6 +57,8 @@ public final class LocalClustersView extends VBox {
                 texts.get(
                         "localClusters." + cluster.state(), cluster.endpoints().size()),
                 "remark");
+        state.setWrapText(true);
+        state.setMinHeight(USE_PREF_SIZE);
         VBox words = new VBox(name, state);
         words.setMinWidth(0);
         Tooltip.install(words, new Tooltip(cluster.folder().toString()));

@@ -51,7 +51,8 @@ final class EventWords {
             case ClusterEvent.ChangeUnfinished(var member, var problem) -> member + ": " + problem;
             case ClusterEvent.Healed(var member) -> member + ": healed";
             case ClusterEvent.WaitingForSpace(var member, var folder) ->
-                member + " starts again when there is space in " + folder;
+                member + " needs 64 MiB of free space in " + folder
+                        + "; it is restarted then if this command still runs";
             case ClusterEvent.StillStarting(var member) -> member + ": does not serve yet, still waiting for it";
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
                 new NodeStatus.Failed(exitCode, lastLogLines).sentence(member);

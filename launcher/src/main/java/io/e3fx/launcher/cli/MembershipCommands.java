@@ -128,8 +128,8 @@ final class MembershipCommands {
     @Command(
             name = "wipe",
             description = {
-                "Let a member begin anew: remove it with its data, add it again with a new ID, and",
-                "wait until it has caught up. All others must serve."
+                "Delete a member's data and add it again with a new ID.",
+                "Waits until it has caught up. All others must serve."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {

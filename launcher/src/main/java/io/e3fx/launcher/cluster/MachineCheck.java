@@ -135,8 +135,7 @@ public final class MachineCheck {
             return MachineFinding.fail("space", what, "Free disk space: a member exits when the disk is full.");
         }
         return bytes < ENOUGH_BYTES
-                ? MachineFinding.warn(
-                        "space", what, "Free disk space: each member needs up to four times the size of its data.")
+                ? MachineFinding.warn("space", what, "Free disk space for the members' logs and snapshots.")
                 : MachineFinding.ok("space", what);
     }
 

@@ -30,8 +30,12 @@ class ListenersTest {
     void metricsUrlServesOnlyMetricsAndHealthChecks(@TempDir Path folder) throws Exception {
         String metrics = freeUrl();
         try (StartedNode node = StartedNode.alone(folder, "--listen-metrics-urls=" + metrics)) {
-            for (String path :
-                    List.of("/metrics", "/health?serializable=true", "/livez", "/readyz?exclude=linearizable_read")) {
+            for (String path : List.of(
+                    "/metrics",
+                    "/health?serializable=true",
+                    "/livez",
+                    "/livez/serializable_read",
+                    "/readyz?exclude=linearizable_read")) {
                 assertThat(node.get(metrics + path).statusCode()).as(path).isEqualTo(200);
             }
             for (String path : List.of("/debug/vars", "/v2/keys", "/v3/kv/range")) {

@@ -27,8 +27,9 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      * @param memberId the member's ID
      * @param serverVersion the release of etcd whose API this is
      * @param clusterVersion the version of the cluster; empty until the leader has set it
+     * @param isLearner whether the member is a learner
      */
-    public record Identity(String memberId, String serverVersion, String clusterVersion) {}
+    public record Identity(String memberId, String serverVersion, String clusterVersion, boolean isLearner) {}
 
     /**
      * The consensus.

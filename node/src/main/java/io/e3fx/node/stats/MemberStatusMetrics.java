@@ -27,6 +27,7 @@ final class MemberStatusMetrics {
 
     private void identity(MemberStatus.Identity identity) {
         info("etcd_server_id", "This member.", "server_id", identity.memberId());
+        gauge("etcd_server_is_learner", "1 when this member is a learner.", identity.isLearner() ? 1 : 0);
         info(
                 "etcd_server_version",
                 "The release of etcd whose API this member serves.",

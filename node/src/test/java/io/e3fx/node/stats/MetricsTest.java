@@ -107,6 +107,7 @@ final class MetricsTest {
                         "etcd_cluster_version{cluster_version=\"3.4.0\"} 1.0",
                         "etcd_server_has_leader 1.0",
                         "etcd_server_is_leader 0.0",
+                        "etcd_server_is_learner 1.0",
                         "etcd_server_leader_changes_seen_total 3.0",
                         "etcd_server_proposals_pending 7.0",
                         "etcd_server_proposals_failed_total 8.0",
@@ -160,7 +161,7 @@ final class MetricsTest {
 
     private String text() throws IOException {
         MemberStatus status = new MemberStatus(
-                new MemberStatus.Identity("8e9e", "3.4.23", "3.4.0"),
+                new MemberStatus.Identity("8e9e", "3.4.23", "3.4.0", true),
                 new MemberStatus.Raft(MemberStatus.Role.LED, 2, 3, new MemberStatus.Log(5, 13, 12, 11, -1), 7, 8),
                 new MemberStatus.Store(
                         21,

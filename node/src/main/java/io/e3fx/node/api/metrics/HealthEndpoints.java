@@ -13,14 +13,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Tells whether a member is healthy, as etcd 3.5 does (case health). {@code exclude=NAME} leaves out an alarm, or a check of
  * {@code /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
  */
 final class HealthEndpoints {
+    /** The paths that run one check each. */
+    static final Set<String> SINGLE_CHECKS = Set.of(
+            "/livez/serializable_read",
+            "/readyz/data_corruption",
+            "/readyz/non_learner",
+            "/readyz/serializable_read",
+            "/readyz/linearizable_read");
+
     /** How long a quorum may take to answer: as etcd's. */
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(1);
 
@@ -67,29 +77,46 @@ final class HealthEndpoints {
 
     /** Whether the process lives, with a quorum or without. */
     void live(ServerExchange exchange) {
-        answer(exchange, Query.of(exchange), List.of(ownRead()));
+        answer(exchange, withoutExcluded(exchange, List.of(ownRead())));
     }
 
     /** Whether clients can be sent here. */
     void ready(ServerExchange exchange) {
-        Query query = Query.of(exchange);
-        Optional<String> corruption = alarms(query).stream()
+        List<Check> local = localChecks(exchange);
+        checkQuorum(exchange, quorum -> {
+            List<Check> all = new ArrayList<>(local);
+            all.add(quorum);
+            answer(exchange, withoutExcluded(exchange, all));
+        });
+    }
+
+    /** Runs the check that one of {@link #SINGLE_CHECKS} names. */
+    void single(ServerExchange exchange) {
+        String path = exchange.target().path();
+        List<Check> local = localChecks(exchange).stream()
+                .filter(check -> path.endsWith("/" + check.name()))
+                .toList();
+        if (local.isEmpty()) {
+            checkQuorum(exchange, quorum -> answer(exchange, List.of(quorum)));
+        } else {
+            answer(exchange, local);
+        }
+    }
+
+    private List<Check> localChecks(ServerExchange exchange) {
+        Optional<String> corruption = alarms(Query.of(exchange)).stream()
                 .filter(alarm -> alarm.equals(Alarm.Kind.CORRUPT.name()))
                 .findFirst()
                 .map(alarm -> "alarm activated: " + alarm);
         Optional<String> learner = member.isLearner() ? Optional.of("not supported for learner") : Optional.empty();
-        List<Check> checks =
-                List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), ownRead());
-        exchange.whenDone(
-                quorum(),
-                _ -> answer(exchange, query, with(checks, Optional.empty())),
-                _ -> answer(exchange, query, with(checks, Optional.of("etcdserver: request timed out"))));
+        return List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), ownRead());
     }
 
-    private static List<Check> with(List<Check> checks, Optional<String> failure) {
-        List<Check> all = new ArrayList<>(checks);
-        all.add(new Check("linearizable_read", failure));
-        return all;
+    private void checkQuorum(ServerExchange exchange, Consumer<Check> then) {
+        exchange.whenDone(
+                quorum(),
+                _ -> then.accept(new Check("linearizable_read", Optional.empty())),
+                _ -> then.accept(new Check("linearizable_read", Optional.of("etcdserver: request timed out"))));
     }
 
     private Check ownRead() {
@@ -107,15 +134,19 @@ final class HealthEndpoints {
                 .toList();
     }
 
-    private static void answer(ServerExchange exchange, Query query, List<Check> checks) {
-        List<Check> asked = checks.stream()
+    private static List<Check> withoutExcluded(ServerExchange exchange, List<Check> checks) {
+        Query query = Query.of(exchange);
+        return checks.stream()
                 .filter(check -> !query.has("exclude", check.name()))
                 .toList();
+    }
+
+    private static void answer(ServerExchange exchange, List<Check> asked) {
         String lines = asked.stream().map(check -> check.line() + "\n").collect(joining());
         if (asked.stream().anyMatch(check -> check.failure().isPresent())) {
             exchange.answerPage(503, lines);
         } else {
-            exchange.answerText(200, ContentType.TEXT, query.has("verbose") ? lines + "ok\n" : "ok\n");
+            exchange.answerText(200, ContentType.TEXT, Query.of(exchange).has("verbose") ? lines + "ok\n" : "ok\n");
         }
     }
 

@@ -49,7 +49,7 @@ public final class MetricsApi implements Api {
     public boolean serves(String path) {
         return switch (path) {
             case "/version", "/health", "/livez", "/readyz", "/metrics", "/debug/vars" -> true;
-            default -> false;
+            default -> HealthEndpoints.SINGLE_CHECKS.contains(path);
         };
     }
 
@@ -66,7 +66,8 @@ public final class MetricsApi implements Api {
             case "/livez" -> exchange.only("GET", health::live);
             case "/readyz" -> exchange.only("GET", health::ready);
             case "/metrics" -> exchange.only("GET", metrics::answer);
-            default -> exchange.only("GET", debugVars::answer);
+            case "/debug/vars" -> exchange.only("GET", debugVars::answer);
+            default -> exchange.only("GET", health::single);
         }
     }
 }

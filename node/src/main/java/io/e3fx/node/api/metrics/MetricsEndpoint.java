@@ -47,7 +47,8 @@ final class MetricsEndpoint {
         MemberStatus.Identity identity = new MemberStatus.Identity(
                 member.self().id().text(),
                 ServedMember.ETCD_VERSION,
-                applied.state().etcdVersion().orElse(""));
+                applied.state().etcdVersion().orElse(""),
+                member.isLearner());
         V3Store v3 = applied.state().v3();
         return new MemberStatus(
                 identity,

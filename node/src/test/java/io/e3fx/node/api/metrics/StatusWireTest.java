@@ -67,6 +67,23 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
+    void eachCheckHasItsOwnPath() throws IOException {
+        assertThat(get("/readyz/linearizable_read?verbose").body()).isEqualTo("[+]linearizable_read ok\nok\n");
+        assertThat(get("/readyz/data_corruption").body()).isEqualTo("ok\n");
+        Alarm corrupt = new Alarm(1, Alarm.Kind.CORRUPT);
+        node.consensus().propose(new Command.OfV3<>(new V3Request.Arm(corrupt), Instant.EPOCH));
+        node.consensus().failWith(new NotCommittedException("etcdserver: request timed out"));
+
+        assertThat(get("/livez/serializable_read?verbose").body()).isEqualTo("[+]serializable_read ok\nok\n");
+        assertThat(get("/readyz/serializable_read").status()).isEqualTo(200);
+        assertThat(get("/readyz/non_learner").status()).isEqualTo(200);
+        assertThat(get("/readyz/linearizable_read").status()).isEqualTo(503);
+        assertThat(get("/readyz/data_corruption").body())
+                .isEqualTo("[-]data_corruption failed: alarm activated: CORRUPT\n\n");
+        assertThat(get("/livez/linearizable_read").status()).isEqualTo(404);
+    }
+
+    @Test
     void aMemberLivesWithoutAQuorumButIsNotReady() throws IOException {
         assertThat(get("/livez").body()).isEqualTo("ok\n");
         assertThat(get("/readyz").body()).isEqualTo("ok\n");

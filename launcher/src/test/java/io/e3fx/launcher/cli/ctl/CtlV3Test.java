@@ -6,6 +6,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import io.e3fx.launcher.cluster.FreePorts;
+import io.e3fx.messages.AlarmMember;
+import io.e3fx.messages.AlarmRequest;
+import io.e3fx.messages.AlarmResponse;
+import io.e3fx.messages.AlarmType;
 import io.e3fx.messages.AuthenticateResponse;
 import io.e3fx.messages.ClusterProto;
 import io.e3fx.messages.Event;
@@ -113,6 +117,44 @@ class CtlV3Test {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err()).startsWith("Error: " + flag.split("=")[0] + " is not supported here, only by etcdctl");
+    }
+
+    @Test
+    void alarmsAreListedAndDisarmed() {
+        member.respond(Status.OK, nospace());
+        CtlRun printed = new CtlRun(0, "memberID:10276657743932975437 alarm:NOSPACE \n", "");
+
+        assertThat(ctl("alarm", "list")).isEqualTo(printed);
+        assertThat(ctl("alarm", "disarm")).isEqualTo(printed);
+        assertThat(member.calls().getLast().request())
+                .isEqualTo(AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setMemberID(HEADER.getMemberId())
+                        .setAlarm(AlarmType.NOSPACE)
+                        .build()
+                        .toByteString());
+    }
+
+    @Test
+    void anEndpointWithAnAlarmIsUnhealthy() {
+        member.respond(Status.OK, RangeResponse.getDefaultInstance());
+        member.respond(Status.OK, nospace());
+
+        CtlRun ran = ctl("endpoint", "health");
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err())
+                .endsWith(
+                        " is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE \nError: unhealthy cluster\n");
+    }
+
+    private static AlarmResponse nospace() {
+        return AlarmResponse.newBuilder()
+                .setHeader(HEADER)
+                .addAlarms(AlarmMember.newBuilder()
+                        .setMemberID(HEADER.getMemberId())
+                        .setAlarm(AlarmType.NOSPACE))
+                .build();
     }
 
     @Test

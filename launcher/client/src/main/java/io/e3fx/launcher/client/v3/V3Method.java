@@ -114,10 +114,10 @@ public record V3Method<A extends Message>(
     public static final V3Method<CompactionResponse> COMPACT =
             write("KV/Compact", "kv/compaction", CompactionResponse.parser(), CompactionResponse::getHeader);
 
-    static final V3Method<AlarmResponse> ALARM =
+    public static final V3Method<AlarmResponse> ALARM =
             write("Maintenance/Alarm", "maintenance/alarm", AlarmResponse.parser(), AlarmResponse::getHeader);
 
-    static final V3Method<DefragmentResponse> DEFRAGMENT = write(
+    public static final V3Method<DefragmentResponse> DEFRAGMENT = write(
             "Maintenance/Defragment",
             "maintenance/defragment",
             DefragmentResponse.parser(),

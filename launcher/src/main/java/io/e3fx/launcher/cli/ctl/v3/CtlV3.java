@@ -37,9 +37,7 @@ public final class CtlV3 {
 
     /** Commands and options that only etcdctl has. */
     public static final Set<String> ELSEWHERE = Set.of(
-            "alarm",
             "check",
-            "defrag",
             "elect",
             "hashkv",
             "lock",
@@ -194,6 +192,16 @@ public final class CtlV3 {
                 "",
                 "Print version, size, leader and indexes.",
                 V3MemberCommands::status,
+                V3Flag.CLUSTER);
+        CommandLine alarm = group(ctl, "alarm", "The alarms of the cluster, such as NOSPACE.");
+        add(alarm, "list", "", "List the active alarms.", V3MaintenanceCommands::listAlarms);
+        add(alarm, "disarm", "", "Disarm all alarms, and print them.", V3MaintenanceCommands::disarm);
+        add(
+                ctl,
+                "defrag",
+                "",
+                "Free the space of compacted history on each endpoint.",
+                V3MaintenanceCommands::defragment,
                 V3Flag.CLUSTER);
         add(ctl, "move-leader", "ID", "Let another member lead.", V3MemberCommands::moveLeader);
         CommandLine auth = group(ctl, "auth", "Whether users have to log in.");

@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.Member;
 import io.e3fx.messages.MemberAddRequest;
 import io.e3fx.messages.MemberAddResponse;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** {@code member}, {@code endpoint} and {@code move-leader}: the members and their state. */
 final class V3MemberCommands {
@@ -167,8 +169,7 @@ final class V3MemberCommands {
     }
 
     /** The given endpoints, or the client URLs of all members. */
-    private static List<String> endpoints(V3Session session)
-            throws EtcdException, V3CommandException, InterruptedException {
+    static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         if (!session.arguments().is(V3Flag.CLUSTER)) {
             return session.endpoints();
         }
@@ -211,7 +212,7 @@ final class V3MemberCommands {
         }
     }
 
-    /** Reads a key through consensus; that the user may not read it is an answer, too. */
+    /** Reads a key through consensus; that the user may not read it is an answer, too. An alarm is unhealthy. */
     private static JsonObject health(String endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
@@ -225,11 +226,29 @@ final class V3MemberCommands {
         } catch (EtcdException e) {
             problem = V3Session.problem(e);
         }
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        if (problem.isEmpty()) {
+            problem = alarmProblem(endpoint, session);
+        }
         JsonObject health = JsonObject.EMPTY
                 .with("endpoint", endpoint)
                 .with("health", problem.isEmpty())
-                .with("took", GoStrings.time(Duration.ofNanos(System.nanoTime() - began)));
+                .with("took", GoStrings.time(took));
         return problem.isEmpty() ? health : health.with("error", problem);
+    }
+
+    /** Empty when there is no alarm. The blank after each name is etcdctl's. */
+    private static String alarmProblem(String endpoint, V3Session session)
+            throws V3CommandException, InterruptedException {
+        try {
+            String names =
+                    session.askAt(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder()).getAlarmsList().stream()
+                            .map(alarm -> alarm.getAlarm().name() + " ")
+                            .collect(Collectors.joining());
+            return names.isEmpty() ? "" : "Active Alarm(s): " + names;
+        } catch (EtcdException _) {
+            return "Unable to fetch the alarm list";
+        }
     }
 
     private static String sentence(JsonObject health) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "ctl",
         description = {
-            "Keys and members from the command line, as etcdctl does it with ETCDCTL_API=2:",
-            "the same commands, options, output and exit statuses.",
+            "Keys and members from the command line, like etcdctl with ETCDCTL_API=2.",
+            "It has the same commands, options, output and exit statuses.",
             "Commands that only v3 has, such as put, use the v3 API: see 'e3fx etcdctl'."
         },
         synopsisSubcommandLabel = "COMMAND",

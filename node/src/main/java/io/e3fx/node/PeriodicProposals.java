@@ -32,6 +32,9 @@ final class PeriodicProposals implements AutoCloseable {
     /** The version of the API that all members of a cluster speak, as etcd 3.4 tells it. */
     private static final String CLUSTER_VERSION = "3.4.0";
 
+    private static final String NO_LEADER_HINT =
+            "; no leader is known: start a majority of the members, or use --force-new-cluster if they are lost permanently";
+
     private static final Logger log = LoggerFactory.getLogger(PeriodicProposals.class);
 
     private final Consensus consensus;
@@ -113,10 +116,11 @@ final class PeriodicProposals implements AutoCloseable {
                     consensus.applied().state().membership().clusterId());
         } else {
             log.warn(
-                    "not published yet: {}",
+                    "not published yet: {}{}",
                     committed == null
                             ? String.valueOf(failure == null ? null : failure.getMessage())
-                            : committed.outcome());
+                            : committed.outcome(),
+                    consensus.leadership().leader().isEmpty() ? NO_LEADER_HINT : "");
         }
         try {
             if (isDone) {

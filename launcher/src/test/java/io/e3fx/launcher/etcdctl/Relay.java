@@ -1,5 +1,6 @@
 package io.e3fx.launcher.etcdctl;
 
+import io.e3fx.launcher.cluster.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -23,7 +23,8 @@ public final class Relay implements AutoCloseable {
 
     private final ServerSocket front;
     private final int serverPort;
-    private final AtomicInteger watches = new AtomicInteger();
+    private final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
+    private volatile AtomicBoolean hasWatch = new AtomicBoolean();
     private final AtomicLong responseBytes = new AtomicLong();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
@@ -42,9 +43,26 @@ public final class Relay implements AutoCloseable {
         return responseBytes.get();
     }
 
-    /** How many watches have begun so far. */
-    int watches() {
-        return watches.get();
+    /**
+     * Ignores watches on all connections so far: the response to the last request of a program that has exited may still be in
+     * flight.
+     */
+    void forgetWatches() throws Exception {
+        if (front.isClosed()) {
+            return;
+        }
+        clientPorts.clear();
+        // Connections are accepted in order, so this one comes after all earlier ones.
+        try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port())) {
+            ClusterFixture.await(
+                    "the relay accepts", ClusterFixture.PATIENCE, () -> clientPorts.contains(probe.getLocalPort()));
+        }
+        hasWatch = new AtomicBoolean();
+    }
+
+    /** Whether a watch has begun since {@link #forgetWatches}. */
+    boolean hasWatch() {
+        return hasWatch.get();
     }
 
     @Override
@@ -59,6 +77,8 @@ public final class Relay implements AutoCloseable {
         while (!front.isClosed()) {
             try {
                 Socket client = front.accept();
+                AtomicBoolean begun = hasWatch;
+                clientPorts.add(client.getPort());
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 open.add(client);
                 open.add(server);
@@ -69,7 +89,7 @@ public final class Relay implements AutoCloseable {
                         .start(() -> copy(server, client, response -> {
                             responseBytes.addAndGet(response.length());
                             if (isWatch.getAndSet(false)) {
-                                watches.incrementAndGet();
+                                begun.set(true);
                             }
                         }));
             } catch (IOException e) {

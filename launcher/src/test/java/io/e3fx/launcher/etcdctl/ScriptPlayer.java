@@ -87,7 +87,9 @@ final class ScriptPlayer {
         for (String word : run.words()) {
             words.add(filled(word));
         }
-        int watches = server.watches();
+        if (run.isBackground()) {
+            server.forgetWatches();
+        }
         Running running = program.start(words, environment, run.input());
         if (!run.isBackground()) {
             return running.await();
@@ -96,7 +98,7 @@ final class ScriptPlayer {
         if (run.words().contains("keep-alive") || run.text().contains("--rev=")) {
             return ProgramOutcome.BEGUN;
         }
-        ClusterFixture.await("the watch has begun", ClusterFixture.PATIENCE, () -> server.watches() > watches);
+        ClusterFixture.await("the watch has begun", ClusterFixture.PATIENCE, server::hasWatch);
         return ProgramOutcome.BEGUN;
     }
 

@@ -144,11 +144,15 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** How many watches have begun so far. */
-    int watches() {
-        return members.values().stream()
-                .mapToInt(member -> member.relay().watches())
-                .sum();
+    void forgetWatches() throws Exception {
+        for (Running member : members.values()) {
+            member.relay().forgetWatches();
+        }
+    }
+
+    /** Whether a watch has begun on a connection made since {@link #forgetWatches}. */
+    boolean hasWatch() {
+        return members.values().stream().anyMatch(member -> member.relay().hasWatch());
     }
 
     /** The index of the last change. */

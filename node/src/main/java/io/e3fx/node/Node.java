@@ -27,7 +27,9 @@ import io.e3fx.node.config.NodeUrl;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.faults.ShiftedClock;
+import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.Origin;
 import io.e3fx.node.machine.State;
@@ -203,7 +205,7 @@ final class Node implements AutoCloseable {
             log.info("ready to serve client requests");
             ready.run();
         };
-        V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, v3);
+        V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, config);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
         // The first step of a stop.
@@ -252,7 +254,8 @@ final class Node implements AutoCloseable {
         V3Limits limits = new V3Limits(
                 v3.maxTxnOps(),
                 maxRequestBytes,
-                V3Limits.leaseSeconds(config.cluster().electionTimeout()));
+                V3Limits.leaseSeconds(config.cluster().electionTimeout()),
+                config.cluster().maxLearners());
         WatchSettings watching = new WatchSettings(
                 v3.progressInterval(), config.cluster().electionTimeout().multipliedBy(3));
         Rpcs methods = V3Api.methods(
@@ -270,14 +273,21 @@ final class Node implements AutoCloseable {
     }
 
     private static V3PeriodicProposals v3Upkeep(
-            RaftConsensus consensus, InstantSource clock, Identity identity, NodeConfig.V3Api config) {
+            RaftConsensus consensus, InstantSource clock, Identity identity, NodeConfig config) {
+        NodeConfig.V3Api v3 = config.access().v3Api();
+        Runnable leases = () -> {
+            consensus.lessor().tick();
+            if (config.cluster().checkpointsLeases() && consensus.supports(DataFormat.THREE)) {
+                consensus.lessor().checkpoint(Lessor.CHECKPOINT_INTERVAL);
+            }
+        };
         return new V3PeriodicProposals(
                 consensus,
                 clock,
                 System::nanoTime,
-                new V3PeriodicProposals.Quota(identity.memberId().value(), config.quotaBytes()),
-                new AutoCompaction(config.retention()),
-                consensus.lessor()::tick);
+                new V3PeriodicProposals.Quota(identity.memberId().value(), v3.quotaBytes()),
+                new AutoCompaction(v3.retention()),
+                leases);
     }
 
     private static RaftSettings raftSettings(NodeConfig config, DataFolder folder, RaftSettings.Port port, Heap heap) {

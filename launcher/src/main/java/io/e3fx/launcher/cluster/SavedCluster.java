@@ -21,7 +21,7 @@ public record SavedCluster(Path file) {
     private static final byte[] WORD = "e3fx-snap".getBytes(US_ASCII);
 
     /** The newest that members of this version read. */
-    private static final int NEWEST_FORM = 2;
+    private static final int NEWEST_FORM = 3;
 
     private static final int DIGEST_BYTES = 32;
     private static final int PIECE_BYTES = 1 << 16;

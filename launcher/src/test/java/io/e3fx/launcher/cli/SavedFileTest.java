@@ -29,7 +29,7 @@ class SavedFileTest {
 
     @Test
     void whatIsNoWholeFileOfThisVersionFoundsNothing() throws Exception {
-        byte[] whole = saved(2);
+        byte[] whole = saved(3);
 
         assertRefused("there is no file " + file);
         Files.writeString(file, "");
@@ -43,7 +43,7 @@ class SavedFileTest {
         whole[15] ^= 1;
         Files.write(file, whole);
         assertRefused(file + " is damaged");
-        Files.write(file, saved(3));
+        Files.write(file, saved(4));
         assertRefused(file + " was saved by a newer version of e3fx");
     }
 

@@ -119,14 +119,15 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The same as {@link #add} for a learner, of which there is one at a time.
+     * The same as {@link #add} for a learner.
      *
      * @param id a new ID
      * @param peerUrls at least one
+     * @param maxLearners how many learners the new value may have
      * @return the new value, or why not
      */
-    public Change addLearner(MemberId id, List<MemberUrl> peerUrls) {
-        if (voters().size() < byId.size()) {
+    public Change addLearner(MemberId id, List<MemberUrl> peerUrls, int maxLearners) {
+        if (byId.size() - voters().size() >= maxLearners) {
             return new Change.Refused(Problem.TOO_MANY_LEARNERS);
         }
         Change added = add(id, peerUrls);
@@ -286,7 +287,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         OTHER_DATA,
         /** No voter would be left. */
         LAST_MEMBER,
-        /** There is a learner already. */
+        /** The limit of learners is reached. */
         TOO_MANY_LEARNERS,
         /** The member to promote is no learner. */
         NOT_LEARNER,

@@ -215,7 +215,9 @@ final class ConfigAssembly {
                 settings.value(Flags.INITIAL_CLUSTER_STATE),
                 settings.value(Flags.STRICT_RECONFIG_CHECK) ? Reconfiguration.STRICT : Reconfiguration.ANY,
                 Duration.ofMillis(heartbeatMillis),
-                Duration.ofMillis(electionMillis));
+                Duration.ofMillis(electionMillis),
+                ClusterFlags.maxLearners(settings),
+                ClusterFlags.checkpointsLeases(settings));
     }
 
     private static void checkTimes(long heartbeatMillis, long electionMillis) throws ConfigException {

@@ -22,7 +22,7 @@ final class FlagValues {
         return new FlagValues(Map.of(), List.of());
     }
 
-    /** These settings and one more, which replaces an earlier one of the same flag. */
+    /** These settings and one more, which replaces an earlier one of the same flag; feature gates add up, as in etcd. */
     FlagValues plus(Flag<?> flag, String text) throws InvalidValueException {
         try {
             flag.type().parse(text);
@@ -36,7 +36,7 @@ final class FlagValues {
                     given, Stream.concat(warnings.stream(), Stream.of(warning)).toList());
         }
         var more = new LinkedHashMap<>(given);
-        more.put(flag, text);
+        more.merge(flag, text, (earlier, later) -> flag.equals(ClusterFlags.GATES) ? earlier + "," + later : later);
         return new FlagValues(Collections.unmodifiableMap(more), warnings);
     }
 

@@ -204,6 +204,7 @@ final class Flags {
                             FAULT_INJECTION,
                             VERSION,
                             HELP),
+                    ClusterFlags.ALL,
                     V3Flags.ALL,
                     ClientFlags.ALL,
                     TlsFlags.ALL,

@@ -53,6 +53,7 @@ public sealed interface Invocation {
         warnings.addAll(loaded.settings().warnings());
         warnings.addAll(withoutEffect(loaded.settings()));
         warnings.addAll(TlsAssembly.warnings(loaded.settings()));
+        warnings.addAll(ClusterFlags.warnings(loaded.settings()));
         warnings.addAll(V3Flags.warnings(loaded.settings()));
         warnings.addAll(ConfigAssembly.warnings(loaded.settings()));
         return new Run(ConfigAssembly.assemble(loaded.settings()), warnings);

@@ -75,6 +75,8 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param reconfiguration which changes of membership are taken
      * @param heartbeatInterval time between two heartbeats, from 1 ms on
      * @param electionTimeout time without one before an election begins, at least five heartbeats, at most 50 s
+     * @param maxLearners how many learners the cluster may have after this member adds one
+     * @param checkpointsLeases whether this member records the remaining TTL of leases while it leads
      */
     public record Cluster(
             InitialCluster initial,
@@ -82,7 +84,9 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             ClusterState state,
             Reconfiguration reconfiguration,
             Duration heartbeatInterval,
-            Duration electionTimeout) {}
+            Duration electionTimeout,
+            int maxLearners,
+            boolean checkpointsLeases) {}
 
     /**
      * The clients of the member, and how it serves them.

@@ -22,12 +22,9 @@ final class OtherFlags {
 
     private static final Treatment V3 =
             new WithoutEffect("it tunes etcd's storage engine, which this member does not use");
-    private static final Treatment LEARNERS = new WithoutEffect("a cluster has one learner at a time");
     private static final Treatment PINGS = new WithoutEffect("clients may ping at any rate");
     private static final Treatment CORRUPTION =
             new WithoutEffect("checksums of log and snapshots are always verified, but members do not compare hashes");
-    private static final Treatment CHECKPOINTS = new WithoutEffect("a new leader restarts the TTL of every lease");
-    private static final Treatment GATES = new WithoutEffect("members neither compare hashes nor checkpoint leases");
     private static final Treatment PROFILES = new WithoutEffect("this member has no Go profiles; use the JDK's tools");
     private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
     private static final Treatment ELECTION = new WithoutEffect("elections work in their own way in this node");
@@ -60,7 +57,6 @@ final class OtherFlags {
             new Flag<>("proxy", FlagTypes.oneOf("off", "readonly", "on"), "off", PROXY),
             new Flag<>("unsafe-no-fsync", FlagTypes.SWITCH, "false", FSYNC),
             new Flag<>("experimental-enable-v2v3", FlagTypes.TEXT, "", V2V3),
-            new Flag<>("max-learners", FlagTypes.lenient(FlagTypes.COUNT), "1", LEARNERS),
             new Flag<>("max-wals", FlagTypes.COUNT, "5", STORAGE),
             new Flag<>("initial-election-tick-advance", FlagTypes.SWITCH, "true", ELECTION),
             new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),
@@ -70,11 +66,8 @@ final class OtherFlags {
             new Flag<>("experimental-initial-corrupt-check", FlagTypes.SWITCH, "false", CORRUPTION),
             new Flag<>("experimental-corrupt-check-time", FlagTypes.DURATION, "0s", CORRUPTION),
             new Flag<>("experimental-backend-bbolt-freelist-type", FlagTypes.TEXT, "array", V3),
-            new Flag<>("experimental-enable-lease-checkpoint", FlagTypes.SWITCH, "false", CHECKPOINTS),
-            new Flag<>("experimental-enable-lease-checkpoint-persist", FlagTypes.SWITCH, "false", CHECKPOINTS),
             new Flag<>("experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
             new Flag<>("experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),
-            new Flag<>("feature-gates", FlagTypes.NAMES, "", GATES),
             new Flag<>("enable-pprof", FlagTypes.SWITCH, "false", PROFILES),
             new Flag<>("metrics", FlagTypes.TEXT, "basic", METRICS),
             LOGGER,

@@ -1,5 +1,7 @@
 package io.e3fx.node.lease;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Leases;
 import java.time.Duration;
@@ -8,12 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The ends of leases. A lease has its whole time from the moment at which it is first seen here, and again when its time has
- * begun anew in the log. Time counts only while this process runs: no client could renew a lease while the machine slept, and
- * some systems' clocks go on then. Thread-safe.
+ * The ends of leases. A lease has its whole time, or that of its checkpoint, from the moment at which it is first seen here, and
+ * again when its time has begun anew in the log. Time counts only while this process runs: no client could renew a lease while the
+ * machine slept, and some systems' clocks go on then. Thread-safe.
  */
 final class Deadlines {
     /** The clock is read twice a second, so a longer gap was a pause of this process. */
@@ -70,9 +73,10 @@ final class Deadlines {
      */
     synchronized boolean renew(V3Leases leases, V3Lease lease) {
         long now = now();
-        boolean isRunning = current(leases, lease, now).phase() == Phase.RUNNING;
+        Deadline deadline = current(leases, lease, now);
+        boolean isRunning = deadline.phase() == Phase.RUNNING;
         if (isRunning) {
-            byLease.put(lease.id(), whole(leases, lease, now));
+            byLease.put(lease.id(), running(deadline.start(), lease.ttlSeconds(), now));
         }
         return isRunning;
     }
@@ -107,20 +111,40 @@ final class Deadlines {
         return over;
     }
 
-    /** The deadline of a lease, which begins now if this time of it is not known yet. */
+    /**
+     * Checkpoints for a portion of the leases that a new leader would extend by {@code interval} or more.
+     *
+     * @param selected gets the ID of each before that lease can be renewed again
+     */
+    synchronized List<V3Leases.Checkpoint> checkpoints(V3Leases leases, Duration interval, LongConsumer selected) {
+        long now = now();
+        List<V3Leases.Checkpoint> due = new ArrayList<>();
+        for (V3Lease lease : leases.byId().values()) {
+            long leftSeconds = Math.ceilDiv(current(leases, lease, now).endNanos() - now, SECONDS.toNanos(1));
+            if (leftSeconds > 0 && lease.remainingSeconds() - leftSeconds >= interval.toSeconds()) {
+                due.add(new V3Leases.Checkpoint(new V3Leases.Run(lease.id(), leases.start(lease)), leftSeconds));
+                selected.accept(lease.id());
+            }
+            if (due.size() >= PORTION_LEASES) {
+                break;
+            }
+        }
+        return due;
+    }
+
+    /** The deadline of a lease, which begins now if this time of it is not known yet. A stale state starts nothing. */
     private Deadline current(V3Leases leases, V3Lease lease, long now) {
         Deadline known = byLease.get(lease.id());
-        if (known != null && known.start() == leases.start(lease)) {
+        if (known != null && known.start() >= leases.start(lease)) {
             return known;
         }
-        Deadline first = whole(leases, lease, now);
+        Deadline first = running(leases.start(lease), lease.remainingSeconds(), now);
         byLease.put(lease.id(), first);
         return first;
     }
 
-    private static Deadline whole(V3Leases leases, V3Lease lease, long now) {
-        long end = now + Duration.ofSeconds(lease.ttlSeconds()).toNanos();
-        return new Deadline(leases.start(lease), end, Phase.RUNNING);
+    private static Deadline running(long start, long seconds, long now) {
+        return new Deadline(start, now + SECONDS.toNanos(seconds), Phase.RUNNING);
     }
 
     private long now() {

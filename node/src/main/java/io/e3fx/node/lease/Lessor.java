@@ -13,8 +13,10 @@ import io.e3fx.node.v3.V3Response;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,6 +24,9 @@ import java.util.function.LongSupplier;
  * leases anew by an entry of the log, behind which nothing counts that an earlier leader has found over. Thread-safe.
  */
 public final class Lessor implements LeaseTimes {
+    /** As in etcd, where it cannot be configured either. */
+    public static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
+
     private final Consensus consensus;
     private final InstantSource clock;
     private final Deadlines deadlines;
@@ -30,6 +35,16 @@ public final class Lessor implements LeaseTimes {
     private volatile long term;
 
     private volatile CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<?> checkpointing = CompletableFuture.completedFuture(null);
+
+    /**
+     * The leases that have, or may still get, a checkpoint of this member, with the number of the proposal. Its lock orders the
+     * proposals: those of one member are applied in order or not at all, so no checkpoint overtakes the entry that clears it.
+     */
+    private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
+
+    // Guarded by checkpointed.
+    private long checkpointProposals;
 
     /**
      * Counts nothing before the first {@link #tick}.
@@ -67,6 +82,30 @@ public final class Lessor implements LeaseTimes {
         }
     }
 
+    /**
+     * Proposes the checkpoints that are due, if this member leads. To be called after {@link #tick}, on its thread, and only if all
+     * members know {@link io.e3fx.node.machine.DataFormat#THREE}.
+     *
+     * @param interval the time without a renewal or a checkpoint after which a lease gets one; whole seconds
+     */
+    public void checkpoint(Duration interval) {
+        Applied applied = consensus.applied();
+        V3Leases leases = applied.state().v3().leases();
+        checkpointed.keySet().retainAll(leases.byId().keySet());
+        if (consensus.leadership().role() != Leadership.Role.LEADER
+                || applied.raftTerm() != term
+                || !checkpointing.isDone()) {
+            return;
+        }
+        synchronized (checkpointed) {
+            long number = ++checkpointProposals;
+            List<V3Leases.Checkpoint> due = deadlines.checkpoints(leases, interval, id -> checkpointed.put(id, number));
+            if (!due.isEmpty()) {
+                checkpointing = propose(new V3Request.LeaseCheckpoint(due));
+            }
+        }
+    }
+
     private void begin(long newTerm, V3Leases leases) {
         if (leases.byId().isEmpty()) {
             term = newTerm;
@@ -93,10 +132,23 @@ public final class Lessor implements LeaseTimes {
             if (lease == null) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
-            return deadlines.renew(leases, lease)
-                    ? CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(lease.ttlSeconds())))
-                    : revoked(id);
+            if (!deadlines.renew(leases, lease)) {
+                return revoked(id);
+            }
+            return lease.checkpointSeconds() > 0 || checkpointed.containsKey(id)
+                    ? clearCheckpoint(new V3Leases.Run(id, leases.start(lease))).thenCompose(_ -> renew(id))
+                    : CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(lease.ttlSeconds())));
         });
+    }
+
+    /** The renewal must start over afterwards: a new leader may have started the lease from the checkpoint meanwhile. */
+    private CompletableFuture<?> clearCheckpoint(V3Leases.Run run) {
+        synchronized (checkpointed) {
+            long number = checkpointProposals;
+            return propose(new V3Request.LeaseCheckpoint(List.of(new V3Leases.Checkpoint(run, 0))))
+                    .thenRun(
+                            () -> checkpointed.computeIfPresent(run.lease(), (_, last) -> last > number ? last : null));
+        }
     }
 
     /** The client must not be told that the lease is gone as long as it sees its keys. */
@@ -121,7 +173,8 @@ public final class Lessor implements LeaseTimes {
                         // A later leader would have put entries of its term before what was read.
                         applied.raftTerm() == term
                                 ? CompletableFuture.completedFuture(
-                                        applied.state().v3().leases())
+                                        // The state of the barrier may lack checkpoints from before this term began.
+                                        consensus.applied().state().v3().leases())
                                 : CompletableFuture.failedFuture(
                                         new NotCommittedException("this member does not count the time of leases")));
     }

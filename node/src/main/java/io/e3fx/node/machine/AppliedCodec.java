@@ -56,7 +56,7 @@ public final class AppliedCodec {
         V2StoreCodec.write(out, state.v2().store());
         if (state.format() != DataFormat.ONE) {
             out.number(state.v3().bytes());
-            V3StoreCodec.write(out, state.v3());
+            V3StoreCodec.write(out, state.v3(), state.format());
             V3AuthCodec.write(out, state.v3Auth());
             MembershipCodec.writeLearners(out, state.membership());
         }
@@ -106,7 +106,7 @@ public final class AppliedCodec {
         AuthStore v3Auth = AuthStore.EMPTY;
         if (format != DataFormat.ONE) {
             heap.checkFor(store.bytes() + in.number());
-            v3 = V3StoreCodec.read(in);
+            v3 = V3StoreCodec.read(in, format);
             v3Auth = V3AuthCodec.read(in);
             membership = MembershipCodec.readLearners(in, membership);
         }

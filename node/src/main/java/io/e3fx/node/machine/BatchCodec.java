@@ -33,6 +33,9 @@ public final class BatchCodec {
     private static final int ADD_LEARNER = 20;
     private static final int PROMOTE_MEMBER = 21;
 
+    /** From here on those of {@link DataFormat#THREE}. */
+    private static final int ADD_LEARNER_WITH_LIMIT = 22;
+
     private BatchCodec() {}
 
     public static byte[] encode(Batch batch) {
@@ -85,6 +88,9 @@ public final class BatchCodec {
 
     /** The first that has all that is in the batch, so that each release reads what it can. */
     private static DataFormat format(Batch batch) {
+        if (batch.commands().stream().anyMatch(Command::needsFormatThree)) {
+            return DataFormat.THREE;
+        }
         return batch.commands().stream().anyMatch(command -> tagOf(command) >= RAISE_FORMAT)
                 ? DataFormat.TWO
                 : DataFormat.ONE;
@@ -115,9 +121,12 @@ public final class BatchCodec {
                 out.number(member.value());
                 out.urls(peerUrls);
             }
-            case Command.AddLearner(var member, var peerUrls, var _) -> {
+            case Command.AddLearner(var member, var peerUrls, int maxLearners, var _) -> {
                 out.number(member.value());
                 out.urls(peerUrls);
+                if (command.needsFormatThree()) {
+                    out.number(maxLearners);
+                }
             }
             case Command.MoveMember(var member, var peerUrls, var _) -> {
                 out.number(member.value());
@@ -150,7 +159,7 @@ public final class BatchCodec {
             case Command.RaiseFormat _ -> RAISE_FORMAT;
             case Command.OfV3<?> _ -> V3;
             case Command.OfV3Auth _ -> V3_AUTH;
-            case Command.AddLearner _ -> ADD_LEARNER;
+            case Command.AddLearner _ -> command.needsFormatThree() ? ADD_LEARNER_WITH_LIMIT : ADD_LEARNER;
             case Command.PromoteMember _ -> PROMOTE_MEMBER;
         };
     }
@@ -182,6 +191,8 @@ public final class BatchCodec {
                 yield new Command.OfV3Auth(V3AuthCodec.readCommand(in), caller, at);
             }
             case ADD_LEARNER -> new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), at);
+            case ADD_LEARNER_WITH_LIMIT ->
+                new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), in.count(), at);
             case PROMOTE_MEMBER -> new Command.PromoteMember(new MemberId(in.number()), at);
             case RAISE_FORMAT -> new Command.RaiseFormat(DataFormat.of(in.tag()), at);
             default -> throw new CorruptDataException("an unknown command: " + tag);

@@ -51,6 +51,12 @@ public sealed interface Command<R> {
         return urls.stream().mapToInt(url -> url.text().length()).sum();
     }
 
+    /** Whether it raises the cluster to {@link DataFormat#THREE}, and so may be proposed only if all members know that. */
+    default boolean needsFormatThree() {
+        return (this instanceof AddLearner add && add.maxLearners() != 1)
+                || (this instanceof OfV3<?> v3 && v3.request() instanceof V3Request.LeaseCheckpoint);
+    }
+
     /** There is nothing to tell of it. */
     record Noted() {}
 
@@ -120,10 +126,23 @@ public sealed interface Command<R> {
         }
     }
 
-    /** Adds a member that does not vote until it is promoted. Only for clusters with {@link DataFormat#TWO}. */
-    record AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
+    /**
+     * Adds a member that does not vote until it is promoted. Only for clusters with {@link DataFormat#TWO}.
+     *
+     * @param maxLearners the limit of the proposing member; any but one needs {@link DataFormat#THREE}
+     */
+    record AddLearner(MemberId member, List<MemberUrl> peerUrls, int maxLearners, Instant acceptedAt)
+            implements OfMembers {
         public AddLearner {
             peerUrls = List.copyOf(peerUrls);
+            if (maxLearners < 0) {
+                throw new IllegalArgumentException("not a limit of learners: " + maxLearners);
+            }
+        }
+
+        /** With the limit of one learner. */
+        public AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) {
+            this(member, peerUrls, 1, acceptedAt);
         }
     }
 

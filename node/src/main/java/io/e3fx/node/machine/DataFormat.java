@@ -7,10 +7,12 @@ public enum DataFormat {
     /** The form of the first release: the v2 API alone. */
     ONE(1),
     /** With the store of the v3 API. */
-    TWO(2);
+    TWO(2),
+    /** With a limit of learners other than one, and lease checkpoints. The first command that needs it raises the format. */
+    THREE(3);
 
     /** The newest that this program knows. */
-    public static final DataFormat NEWEST = TWO;
+    public static final DataFormat NEWEST = THREE;
 
     private final int number;
 

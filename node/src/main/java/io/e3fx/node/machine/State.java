@@ -66,7 +66,7 @@ public record State(
     public Optional<String> etcdVersion() {
         return clusterVersion.map(settled -> switch (format) {
             case ONE -> settled;
-            case TWO -> "3.5.0";
+            case TWO, THREE -> "3.5.0";
         });
     }
 
@@ -159,7 +159,8 @@ public record State(
     /** Applies one command. */
     @SuppressWarnings("unchecked") // Each case below comes to what its command says.
     public <R> Transition<R> apply(Command<R> command) {
-        return (Transition<R>) transition(command);
+        State state = command.needsFormatThree() ? raised(DataFormat.THREE) : this;
+        return (Transition<R>) state.transition(command);
     }
 
     private Transition<?> transition(Command<?> command) {
@@ -189,8 +190,8 @@ public record State(
                 members(membership.publish(member, name, clientUrls, data, room), Action.SET);
             case Command.AddMember(var member, var peerUrls, var _) ->
                 members(membership.add(member, peerUrls), Action.CREATE);
-            case Command.AddLearner(var member, var peerUrls, var _) ->
-                members(membership.addLearner(member, peerUrls), Action.CREATE);
+            case Command.AddLearner(var member, var peerUrls, int maxLearners, var _) ->
+                members(membership.addLearner(member, peerUrls, maxLearners), Action.CREATE);
             case Command.PromoteMember(var member, var _) -> members(membership.promote(member), Action.UPDATE);
             case Command.MoveMember(var member, var peerUrls, var _) ->
                 members(membership.move(member, peerUrls), Action.UPDATE);
@@ -203,11 +204,12 @@ public record State(
             when clusterVersion.isPresent() -> new Transition<>(this, new Command.Noted(), List.of());
             case Command.DecideClusterVersion(var version, var _) -> decided(version);
             case Command.RaiseFormat(var wanted, var _) ->
-                new Transition<>(
-                        new State(format.orLater(wanted), membership, clusterVersion, marks, v2, v3, v3Auth),
-                        new Command.Noted(),
-                        List.of());
+                new Transition<>(raised(wanted), new Command.Noted(), List.of());
         };
+    }
+
+    private State raised(DataFormat wanted) {
+        return new State(format.orLater(wanted), membership, clusterVersion, marks, v2, v3, v3Auth);
     }
 
     /** By the rights that the caller has now. */

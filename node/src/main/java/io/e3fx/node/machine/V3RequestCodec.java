@@ -28,6 +28,7 @@ final class V3RequestCodec {
     private static final int SET_QUOTA = 10;
     private static final int LEASE_RESTART = 11;
     private static final int LEASE_EXPIRE = 12;
+    private static final int LEASE_CHECKPOINT = 13;
 
     private static final int VERSION = 1;
     private static final int CREATE = 2;
@@ -102,6 +103,10 @@ final class V3RequestCodec {
                     out.number(run.start());
                 }
             }
+            case V3Request.LeaseCheckpoint(var checkpoints) -> {
+                out.tag(LEASE_CHECKPOINT);
+                writeCheckpoints(out, checkpoints);
+            }
         }
     }
 
@@ -120,8 +125,27 @@ final class V3RequestCodec {
             case SET_QUOTA -> new V3Request.SetQuota(in.number(), in.number());
             case LEASE_RESTART -> new V3Request.LeaseRestart();
             case LEASE_EXPIRE -> new V3Request.LeaseExpire(readRuns(in));
+            case LEASE_CHECKPOINT -> new V3Request.LeaseCheckpoint(readCheckpoints(in));
             default -> throw new CorruptDataException("an unknown v3 request: " + tag);
         };
+    }
+
+    private static void writeCheckpoints(Encoder out, List<V3Leases.Checkpoint> checkpoints) throws IOException {
+        out.number(checkpoints.size());
+        for (V3Leases.Checkpoint checkpoint : checkpoints) {
+            out.signed(checkpoint.run().lease());
+            out.number(checkpoint.run().start());
+            out.number(checkpoint.remainingSeconds());
+        }
+    }
+
+    private static List<V3Leases.Checkpoint> readCheckpoints(Decoder in) throws IOException {
+        int count = in.count();
+        List<V3Leases.Checkpoint> checkpoints = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            checkpoints.add(new V3Leases.Checkpoint(new V3Leases.Run(in.signed(), in.number()), in.number()));
+        }
+        return checkpoints;
     }
 
     private static List<V3Leases.Run> readRuns(Decoder in) throws IOException {

@@ -22,9 +22,9 @@ import org.pcollections.TreePSet;
 final class V3StoreCodec {
     private V3StoreCodec() {}
 
-    static void write(Encoder out, V3Store store) throws IOException {
+    static void write(Encoder out, V3Store store, DataFormat format) throws IOException {
         write(out, store.spaceQuota());
-        write(out, store.leases());
+        write(out, store.leases(), format);
         Keyspace keyspace = store.keyspace();
         out.number(keyspace.revision());
         out.signed(keyspace.compactedRevision());
@@ -46,9 +46,9 @@ final class V3StoreCodec {
         }
     }
 
-    static V3Store read(Decoder in) throws IOException {
+    static V3Store read(Decoder in, DataFormat format) throws IOException {
         SpaceQuota spaceQuota = readSpaceQuota(in);
-        V3Leases leases = readLeases(in);
+        V3Leases leases = readLeases(in, format);
         long revision = in.number();
         long compactedRevision = in.signed();
         int sweptChanges = in.count();
@@ -92,7 +92,7 @@ final class V3StoreCodec {
         return spaceQuota;
     }
 
-    private static void write(Encoder out, V3Leases leases) throws IOException {
+    private static void write(Encoder out, V3Leases leases, DataFormat format) throws IOException {
         out.number(leases.starts());
         out.number(leases.restart());
         out.number(leases.byId().size());
@@ -100,17 +100,27 @@ final class V3StoreCodec {
             out.signed(lease.id());
             out.signed(lease.ttlSeconds());
             out.number(lease.grant());
+            if (hasCheckpoints(format)) {
+                out.number(lease.checkpointSeconds());
+            }
         }
     }
 
-    private static V3Leases readLeases(Decoder in) throws IOException {
+    private static boolean hasCheckpoints(DataFormat format) {
+        return format.compareTo(DataFormat.THREE) >= 0;
+    }
+
+    private static V3Leases readLeases(Decoder in, DataFormat format) throws IOException {
         long starts = in.number();
         long restart = in.number();
         TreePMap<Long, V3Lease> byId = TreePMap.empty();
         int count = in.count();
         for (int i = 0; i < count; i++) {
             long id = in.signed();
-            byId = byId.plus(id, new V3Lease(id, in.signed(), in.number(), TreePSet.empty()));
+            long ttlSeconds = in.signed();
+            long grant = in.number();
+            long checkpointSeconds = hasCheckpoints(format) ? in.number() : 0;
+            byId = byId.plus(id, new V3Lease(id, ttlSeconds, grant, checkpointSeconds, TreePSet.empty()));
         }
         return new V3Leases(byId, starts, restart);
     }

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.Batch;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.MembershipChanges;
@@ -405,6 +406,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     /** Takes changes of the membership. */
     public MembershipChanges memberChanges() {
         return members.requests();
+    }
+
+    /** Whether commands of this data format may be proposed: all members can read it. */
+    public boolean supports(DataFormat format) {
+        return members.supports(format);
     }
 
     /** The times of leases; asks the leader. */

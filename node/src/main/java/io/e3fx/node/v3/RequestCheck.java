@@ -33,6 +33,7 @@ public final class RequestCheck {
                     V3Request.LeaseRevoke _,
                     V3Request.LeaseRestart _,
                     V3Request.LeaseExpire _,
+                    V3Request.LeaseCheckpoint _,
                     V3Request.OfRoom<?> _ -> Optional.empty();
         };
     }

@@ -42,8 +42,11 @@ public sealed interface RequiredPermission {
             case V3Request.DeleteRange delete ->
                 new Keys(written(delete.options().contains(Option.PREV_KV)), delete.keys());
             case V3Request.Txn txn -> ofTxn(txn);
-            case V3Request.Compact _, V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.SetQuota _ ->
-                new Root();
+            case V3Request.Compact _,
+                    V3Request.LeaseRestart _,
+                    V3Request.LeaseExpire _,
+                    V3Request.LeaseCheckpoint _,
+                    V3Request.SetQuota _ -> new Root();
             // Alarms require root before they are proposed. Existing logs have entries of other
             // users, which must replay.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();

@@ -44,7 +44,9 @@ public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
 
     /** Why a request cannot be carried out while an alarm is armed, if so. */
     Optional<V3Refusal> refusal(V3Request<?> request) {
-        if (alarms.isEmpty() || request instanceof V3Request.OfRoom<?>) {
+        if (alarms.isEmpty()
+                || request instanceof V3Request.OfRoom<?>
+                || request instanceof V3Request.LeaseCheckpoint) {
             return Optional.empty();
         }
         if (!armed(0, Alarm.Kind.CORRUPT).isEmpty()) {

@@ -21,6 +21,20 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
      */
     public record Run(long lease, long start) {}
 
+    /**
+     * The remaining TTL of a lease.
+     *
+     * @param run the time in which it was measured
+     * @param remainingSeconds 0 clears the checkpoint
+     */
+    public record Checkpoint(Run run, long remainingSeconds) {
+        public Checkpoint {
+            if (remainingSeconds < 0) {
+                throw new IllegalArgumentException("not a remaining TTL: " + remainingSeconds);
+            }
+        }
+    }
+
     /** The number of the newest start of a lease's time in the log: that of its grant or a later one of all leases. */
     public long start(V3Lease lease) {
         return Math.max(lease.grant(), restart);
@@ -36,7 +50,7 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     /** These leases with a new one, without keys. */
     public V3Leases granted(long id, long ttlSeconds) {
         long start = starts + 1;
-        V3Lease lease = new V3Lease(id, ttlSeconds, start, TreePSet.empty());
+        V3Lease lease = new V3Lease(id, ttlSeconds, start, 0, TreePSet.empty());
         return new V3Leases(byId.plus(id, lease), start, restart);
     }
 
@@ -49,6 +63,17 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     boolean isCurrent(Run run) {
         V3Lease lease = byId.get(run.lease());
         return lease != null && start(lease) == run.start();
+    }
+
+    /** These leases with a checkpoint. That of an earlier run is ignored, because a later leader may have renewed the lease. */
+    V3Leases with(Checkpoint checkpoint) {
+        V3Lease lease = byId.get(checkpoint.run().lease());
+        if (lease == null || (checkpoint.remainingSeconds() > 0 && !isCurrent(checkpoint.run()))) {
+            return this;
+        }
+        V3Lease next =
+                new V3Lease(lease.id(), lease.ttlSeconds(), lease.grant(), checkpoint.remainingSeconds(), lease.keys());
+        return new V3Leases(byId.plus(lease.id(), next), starts, restart);
     }
 
     V3Leases revoked(long id) {
@@ -76,7 +101,7 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     }
 
     private V3Leases with(V3Lease lease, TreePSet<ByteString> keys) {
-        V3Lease next = new V3Lease(lease.id(), lease.ttlSeconds(), lease.grant(), keys);
+        V3Lease next = new V3Lease(lease.id(), lease.ttlSeconds(), lease.grant(), lease.checkpointSeconds(), keys);
         return new V3Leases(byId.plus(lease.id(), next), starts, restart);
     }
 }

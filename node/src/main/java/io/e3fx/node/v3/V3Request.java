@@ -20,6 +20,7 @@ public sealed interface V3Request<R extends V3Response> {
                         + txn.success().stream().mapToInt(V3Request::bytes).sum()
                         + txn.failure().stream().mapToInt(V3Request::bytes).sum();
             case LeaseExpire expire -> expire.runs().size() * 2 * Long.BYTES;
+            case LeaseCheckpoint request -> request.checkpoints().size() * 3 * Long.BYTES;
             case Compact _, LeaseGrant _, LeaseRevoke _, LeaseRestart _, OfRoom<?> _ -> 0;
         };
     }
@@ -31,7 +32,14 @@ public sealed interface V3Request<R extends V3Response> {
             case Txn txn ->
                 txn.success().stream().anyMatch(V3Request::needsRoom)
                         || txn.failure().stream().anyMatch(V3Request::needsRoom);
-            case Range _, DeleteRange _, Compact _, LeaseRevoke _, LeaseRestart _, LeaseExpire _, OfRoom<?> _ -> false;
+            case Range _,
+                    DeleteRange _,
+                    Compact _,
+                    LeaseRevoke _,
+                    LeaseRestart _,
+                    LeaseExpire _,
+                    LeaseCheckpoint _,
+                    OfRoom<?> _ -> false;
         };
     }
 
@@ -107,7 +115,7 @@ public sealed interface V3Request<R extends V3Response> {
     /** Removes a lease and deletes the keys that hang on it, in their order. */
     record LeaseRevoke(long id) implements V3Request<V3Response.Done> {}
 
-    /** A new leader counts the time of all leases from the beginning: what an earlier one finds over is not. */
+    /** A new leader counts the time of all leases from the beginning or their checkpoints: what an earlier one finds over is not. */
     record LeaseRestart() implements V3Request<V3Response.Done> {}
 
     /**
@@ -118,6 +126,13 @@ public sealed interface V3Request<R extends V3Response> {
     record LeaseExpire(List<V3Leases.Run> runs) implements V3Request<V3Response.Done> {
         public LeaseExpire {
             runs = List.copyOf(runs);
+        }
+    }
+
+    /** Records or clears the remaining TTL of leases; carried out whatever alarm there is, as keep-alives are. */
+    record LeaseCheckpoint(List<V3Leases.Checkpoint> checkpoints) implements V3Request<V3Response.Done> {
+        public LeaseCheckpoint {
+            checkpoints = List.copyOf(checkpoints);
         }
     }
 

@@ -84,6 +84,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
             case V3Request.LeaseRevoke(long id) -> revoke(id);
             case V3Request.LeaseRestart() -> done(with(keyspace, leases.restarted()));
             case V3Request.LeaseExpire(var runs) -> expire(runs);
+            case V3Request.LeaseCheckpoint(var checkpoints) -> checkpoint(checkpoints);
             case V3Request.OfRoom<?> change -> change(change);
         };
     }
@@ -157,6 +158,14 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
             }
         }
         return done(next);
+    }
+
+    private Transition<?> checkpoint(List<V3Leases.Checkpoint> checkpoints) {
+        V3Leases next = leases;
+        for (V3Leases.Checkpoint checkpoint : checkpoints) {
+            next = next.with(checkpoint);
+        }
+        return done(with(keyspace, next));
     }
 
     private static Transition<?> done(V3Store next) {

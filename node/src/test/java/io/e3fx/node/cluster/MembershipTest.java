@@ -127,18 +127,27 @@ class MembershipTest {
 
     @Test
     void thereIsOneLearnerAtATimeAndItVotesOncePromoted() {
-        var with = done(three.addLearner(FOURTH, urls("http://h:1")));
+        var with = done(three.addLearner(FOURTH, urls("http://h:1"), 1));
         assertThat(with.member(FOURTH).map(ClusterMember::isLearner)).contains(true);
         assertThat(with.voters()).isEqualTo(three.members());
-        assertRefused(with.addLearner(new MemberId(5), urls("http://h:2")), Problem.TOO_MANY_LEARNERS);
+        assertRefused(with.addLearner(new MemberId(5), urls("http://h:2"), 1), Problem.TOO_MANY_LEARNERS);
         assertRefused(with.promote(ETCD1), Problem.NOT_LEARNER);
         assertThat(done(with.promote(FOURTH))).isEqualTo(done(three.add(FOURTH, urls("http://h:1"))));
-        assertRefused(three.addLearner(FOURTH, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
+        assertRefused(three.addLearner(FOURTH, urls("http://etcd2:2380"), 1), Problem.PEER_URL_EXISTS);
+    }
+
+    @Test
+    void learnersAreAddedUpToTheLimit() {
+        assertRefused(three.addLearner(FOURTH, urls("http://h:1"), 0), Problem.TOO_MANY_LEARNERS);
+        var one = done(three.addLearner(FOURTH, urls("http://h:1"), 2));
+        var two = done(one.addLearner(new MemberId(5), urls("http://h:2"), 2));
+        assertRefused(two.addLearner(new MemberId(6), urls("http://h:3"), 2), Problem.TOO_MANY_LEARNERS);
+        assertRefused(two.addLearner(new MemberId(6), urls("http://h:3"), 1), Problem.TOO_MANY_LEARNERS);
     }
 
     @Test
     void theLastVoterStaysEvenBesideALearner() {
-        var with = done(three.addLearner(FOURTH, urls("http://h:1")));
+        var with = done(three.addLearner(FOURTH, urls("http://h:1"), 1));
         var one = with;
         for (ClusterMember voter : three.members().subList(1, 3)) {
             one = done(one.remove(voter.id()));

@@ -43,7 +43,9 @@ class InvocationTest {
                         ClusterState.NEW,
                         Reconfiguration.STRICT,
                         Duration.ofMillis(100),
-                        Duration.ofSeconds(1)),
+                        Duration.ofSeconds(1),
+                        1,
+                        false),
                 new Access(
                         List.of("*"),
                         List.of("*"),
@@ -161,7 +163,9 @@ class InvocationTest {
                         ClusterState.EXISTING,
                         Reconfiguration.ANY,
                         Duration.ofMillis(50),
-                        Duration.ofMillis(500)),
+                        Duration.ofMillis(500),
+                        1,
+                        false),
                 new Access(
                         List.of("https://a.example", "http://b.example:8080"),
                         List.of("x", "y"),

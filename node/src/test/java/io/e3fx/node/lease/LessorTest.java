@@ -12,6 +12,8 @@ import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Request;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class LessorTest {
     private static final Duration TTL = Duration.ofSeconds(2);
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final Slow consensus = new Slow();
     private long nanos;
@@ -100,6 +103,83 @@ class LessorTest {
         pass(TTL);
 
         assertThat(consensus.waiting).isEmpty();
+    }
+
+    @Test
+    void newLeaderContinuesFromTheCheckpoint() {
+        proposeCheckpoint();
+        consensus.land();
+        lessor.checkpoint(SECOND);
+        assertThat(consensus.waiting).isEmpty();
+
+        assertThat(successor().left(1)).isCompletedWithValue(Optional.of(SECOND));
+    }
+
+    @Test
+    void leaseThatIsRenewedWithinTheIntervalNeedsNoLogEntry() {
+        pass(SECOND);
+        assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
+        pass(SECOND.minusNanos(1));
+        lessor.checkpoint(SECOND);
+
+        assertThat(consensus.waiting).isEmpty();
+    }
+
+    @Test
+    void renewalClearsACheckpointThatIsInFlightBeforeItResponds() {
+        proposeCheckpoint();
+        CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
+        consensus.land();
+        assertThat(renewal).isNotDone();
+
+        consensus.land();
+        assertThat(renewal).isCompletedWithValue(Optional.of(TTL));
+        assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
+        assertThat(successor().left(1)).isCompletedWithValue(Optional.of(TTL));
+    }
+
+    @Test
+    void renewalClearsTheCheckpointOfAnEarlierLeaderAlsoDuringAnAlarm() {
+        proposeCheckpoint();
+        consensus.land();
+        Lessor next = successor();
+        apply(new V3Request.Arm(new Alarm(1, Alarm.Kind.CORRUPT)));
+        CompletableFuture<Optional<Duration>> failing = next.renew(1);
+        consensus.fail();
+        assertThat(failing).isCompletedExceptionally();
+
+        CompletableFuture<Optional<Duration>> renewal = next.renew(1);
+        consensus.land();
+        assertThat(renewal).isCompletedWithValue(Optional.of(TTL));
+        assertThat(checkpointSeconds()).isZero();
+    }
+
+    @Test
+    void lateCheckpointOfAnEarlierLeaderIsIgnored() {
+        proposeCheckpoint();
+        Waiting late = consensus.waiting.remove();
+        assertThat(successor().renew(1)).isCompletedWithValue(Optional.of(TTL));
+
+        late.land().run();
+        assertThat(checkpointSeconds()).isZero();
+    }
+
+    private void proposeCheckpoint() {
+        pass(SECOND);
+        lessor.checkpoint(SECOND);
+    }
+
+    private Lessor successor() {
+        Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
+        next.tick();
+        consensus.land();
+        return next;
+    }
+
+    private long checkpointSeconds() {
+        return consensus.applied().state().v3().leases().byId().values().stream()
+                .mapToLong(V3Lease::checkpointSeconds)
+                .sum();
     }
 
     private void apply(V3Request<?> request) {

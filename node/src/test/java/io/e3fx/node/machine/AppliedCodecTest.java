@@ -21,6 +21,9 @@ import io.e3fx.node.v2.ExpiringKey;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v3.V3Lease;
+import io.e3fx.node.v3.V3Leases;
+import io.e3fx.node.v3.V3Request;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,6 +91,24 @@ class AppliedCodecTest {
     }
 
     @Test
+    void firstCheckpointRaisesTheFormatAndIsKept() {
+        State granted = State.founding(THREE)
+                .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
+                .next()
+                .apply(new Command.OfV3<>(new V3Request.LeaseGrant(7, 3600), NOW))
+                .next();
+        var checkpoint = new V3Leases.Checkpoint(new V3Leases.Run(7, 1), 60);
+        State state = granted.apply(new Command.OfV3<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), NOW))
+                .next();
+
+        assertThat(snapshot(granted)[MAGIC_BYTES]).isEqualTo((byte) 2);
+        assertThat(snapshot(state)[MAGIC_BYTES]).isEqualTo((byte) 3);
+        assertThat(restore(snapshot(state)).state().v3().leases().byId().values())
+                .extracting(V3Lease::remainingSeconds)
+                .containsExactly(60L);
+    }
+
+    @Test
     void everyDamagedByteIsRefused() {
         byte[] whole = snapshot(small);
         for (int i = 0; i < whole.length; i++) {
@@ -117,11 +138,11 @@ class AppliedCodecTest {
     @Test
     void otherVersionIsNamed() {
         byte[] other = snapshot(small);
-        other[MAGIC_BYTES] = 3;
+        other[MAGIC_BYTES] = 4;
 
         assertThatThrownBy(() -> restore(other))
                 .isInstanceOf(CorruptDataException.class)
-                .hasMessage("data format 3, this program knows those up to 2");
+                .hasMessage("data format 4, this program knows those up to 3");
     }
 
     @Test

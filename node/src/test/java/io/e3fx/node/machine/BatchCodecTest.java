@@ -12,6 +12,8 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v3.V3Leases;
+import io.e3fx.node.v3.V3Request;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -122,6 +124,19 @@ class BatchCodecTest {
     }
 
     @Test
+    void limitOfLearnersAndCheckpointsHaveFormatThree() {
+        var checkpoint = new V3Leases.Checkpoint(new V3Leases.Run(-7, 2), 60);
+        for (Command<?> command : List.<Command<?>>of(
+                new Command.AddLearner(new MemberId(-1), List.of(new MemberUrl("http://h:1")), 2, Instant.EPOCH),
+                new Command.OfV3<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), Instant.EPOCH))) {
+            Batch batch = new Batch(new Origin(new MemberId(1), 1), 1, List.of(command));
+
+            assertThat(BatchCodec.encode(batch)[0]).isEqualTo((byte) 3);
+            assertThat(BatchCodec.decode(BatchCodec.encode(batch))).isEqualTo(batch);
+        }
+    }
+
+    @Test
     void moreBytesThanExpectedAreCorrupt() {
         byte[] whole = BatchCodec.encode(allCommands());
 
@@ -129,12 +144,12 @@ class BatchCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 3, 255})
+    @ValueSource(ints = {0, 4, 255})
     void otherVersionIsCorrupt(int version) {
         byte[] bytes = BatchCodec.encode(allCommands());
         bytes[0] = (byte) version;
 
-        assertCorrupt(bytes, "data format " + version + ", this program knows those up to 2");
+        assertCorrupt(bytes, "data format " + version + ", this program knows those up to 3");
     }
 
     @ParameterizedTest

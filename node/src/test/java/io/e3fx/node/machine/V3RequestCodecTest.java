@@ -50,6 +50,8 @@ class V3RequestCodecTest {
         assertThat(hex(new V3Request.Disarm(0, Alarm.Kind.CORRUPT))).isEqualTo("0900" + text("CORRUPT"));
         assertThat(hex(new V3Request.SetQuota(5, 100))).isEqualTo("0a0564");
         assertThat(hex(new V3Request.LeaseRestart())).isEqualTo("0b");
+        assertThat(hex(new V3Request.LeaseCheckpoint(List.of(new V3Leases.Checkpoint(new V3Leases.Run(7, 2), 60)))))
+                .isEqualTo("0d" + "01" + "0e023c");
         assertThat(hex(new V3Request.LeaseExpire(List.of(new V3Leases.Run(-1, 2)))))
                 .isEqualTo("0c010102");
     }
@@ -106,7 +108,7 @@ class V3RequestCodecTest {
     @Test
     void unknownTagsAndWhatCannotBeInATransactionAreRefused() {
         for (String hex :
-                List.of("00", "0d", "04" + "00" + "01" + "0502" + "00", "0401" + "01610162" + text("LESS") + "07")) {
+                List.of("00", "0e", "04" + "00" + "01" + "0502" + "00", "0401" + "01610162" + text("LESS") + "07")) {
             byte[] bytes = HexFormat.of().parseHex(hex);
             assertThatThrownBy(() -> read(bytes)).as(hex).isInstanceOf(CorruptDataException.class);
         }

@@ -99,13 +99,13 @@ class V3StoreCodecTest {
 
     private static byte[] written(V3Store store) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        V3StoreCodec.write(new Encoder(bytes), store);
+        V3StoreCodec.write(new Encoder(bytes), store, DataFormat.TWO);
         return bytes.toByteArray();
     }
 
     private static V3Store read(byte[] bytes) throws IOException {
         Decoder in = new Decoder(new ByteArrayInputStream(bytes));
-        V3Store store = V3StoreCodec.read(in);
+        V3Store store = V3StoreCodec.read(in, DataFormat.TWO);
         in.end();
         return store;
     }

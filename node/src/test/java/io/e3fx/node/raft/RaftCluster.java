@@ -179,9 +179,13 @@ public final class RaftCluster implements AutoCloseable {
 
     /** Adds a learner that is not started. */
     MemberId addLearner(MemberId through) throws Exception {
+        return addLearner(through, 1);
+    }
+
+    MemberId addLearner(MemberId through, int maxLearners) throws Exception {
         MemberUrl url = freeUrl();
         MemberId id = MemberId.added(List.of(url), NOW);
-        assertNoted(change(through, new Command.AddLearner(id, List.of(url), NOW)));
+        assertNoted(change(through, new Command.AddLearner(id, List.of(url), maxLearners, NOW)));
         urls.put(id, url);
         return id;
     }
@@ -380,7 +384,7 @@ public final class RaftCluster implements AutoCloseable {
         await(
                 "the newest data format on all members",
                 () -> running.values().stream()
-                        .allMatch(one -> one.applied().state().format() == DataFormat.NEWEST));
+                        .allMatch(one -> one.applied().state().format() != DataFormat.ONE));
     }
 
     public void awaitSameState() {

@@ -10,6 +10,7 @@ import io.e3fx.node.faults.Effect;
 import io.e3fx.node.faults.Fault;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.raft.peer.RatisPeers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,24 @@ class RaftLearnerTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void twoLearnersReceiveTheLogAndArePromoted() throws Exception {
+        try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
+            MemberId voter = cluster.leader();
+            MemberId one = cluster.addLearner(voter, 2);
+            MemberId two = cluster.addLearner(voter, 2);
+            join(cluster, one, voter);
+            join(cluster, two, voter);
+            assertThat(cluster.voters(voter)).containsExactly(voter);
+            assertThat(cluster.member(two).applied().state().format()).isEqualTo(DataFormat.THREE);
+
+            promote(cluster, voter, one);
+            promote(cluster, voter, two);
+            cluster.awaitVoters(voter, one, two);
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
 
     @Test
     void aLearnerReceivesSnapshotAndLogAndCountsForNoQuorumUntilItIsPromoted() throws Exception {

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +88,38 @@ class RaftLeaseTest {
         cluster.stop(old);
         assertThat(left(next).orElseThrow()).isBetween(before.minusMillis(900), before.plusSeconds(1));
         assertThat(renew(next)).contains(Duration.ofSeconds(60));
+    }
+
+    @Test
+    void checkpointSurvivesTheLeaderAndARestartUntilTheLeaseIsRenewed() throws Exception {
+        Duration ttl = Duration.ofHours(1);
+        grant(cluster.leader(), ttl);
+        RaftCluster.await("a checkpoint", () -> {
+            RaftConsensus leader = cluster.member(cluster.leader());
+            if (leader.supports(DataFormat.THREE)) {
+                CompletableFuture.runAsync(() -> leader.lessor().checkpoint(Duration.ofSeconds(1)), ticker)
+                        .join();
+            }
+            return checkpointSeconds(leader) > 0;
+        });
+        Duration checkpoint = ttl.minusSeconds(1);
+
+        cluster.stop(cluster.leader());
+        assertThat(left(cluster.follower()).orElseThrow()).isLessThanOrEqualTo(checkpoint);
+        cluster.stopAll();
+        cluster.startAll();
+        MemberId follower = cluster.follower();
+        assertThat(left(follower).orElseThrow()).isLessThanOrEqualTo(checkpoint);
+
+        assertThat(renew(follower)).contains(ttl);
+        cluster.member(follower).readBarrier().get(30, TimeUnit.SECONDS);
+        assertThat(checkpointSeconds(cluster.member(follower))).isZero();
+    }
+
+    private static long checkpointSeconds(RaftConsensus member) {
+        return member.applied().state().v3().leases().byId().values().stream()
+                .mapToLong(V3Lease::checkpointSeconds)
+                .sum();
     }
 
     private boolean isBelow(Duration time, MemberId through) {

@@ -80,7 +80,10 @@ final class NaiveStore {
             case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) -> V3Refusal.LEASE_EXISTS;
             case V3Request.LeaseGrant _ -> null;
             case V3Request.LeaseRevoke(long id) -> leases.containsKey(id) ? null : V3Refusal.LEASE_NOT_FOUND;
-            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ -> throw unknown();
+            case V3Request.LeaseRestart _,
+                    V3Request.LeaseExpire _,
+                    V3Request.LeaseCheckpoint _,
+                    V3Request.OfRoom<?> _ -> throw unknown();
         };
     }
 
@@ -160,7 +163,10 @@ final class NaiveStore {
                 leases.remove(id);
                 before.values().stream().filter(pair -> pair.lease() == id).forEach(pair -> delete(pair, now, changes));
             }
-            case V3Request.LeaseRestart _, V3Request.LeaseExpire _, V3Request.OfRoom<?> _ -> throw unknown();
+            case V3Request.LeaseRestart _,
+                    V3Request.LeaseExpire _,
+                    V3Request.LeaseCheckpoint _,
+                    V3Request.OfRoom<?> _ -> throw unknown();
         }
         if (!changes.isEmpty()) {
             pairsAt.add(now);

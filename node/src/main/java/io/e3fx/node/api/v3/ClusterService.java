@@ -38,10 +38,12 @@ final class ClusterService {
 
     private final ServiceContext context;
     private final MembershipChanges changes;
+    private final int maxLearners;
 
-    ClusterService(ServiceContext context, MembershipChanges changes) {
+    ClusterService(ServiceContext context, MembershipChanges changes, int maxLearners) {
         this.context = context;
         this.changes = changes;
+        this.maxLearners = maxLearners;
     }
 
     List<Rpc<?, ?>> methods() {
@@ -98,7 +100,7 @@ final class ClusterService {
         change(
                 call,
                 request.getIsLearner()
-                        ? new Command.AddLearner(id, peerUrls.get(), now)
+                        ? new Command.AddLearner(id, peerUrls.get(), maxLearners, now)
                         : new Command.AddMember(id, peerUrls.get(), now),
                 responder,
                 applied -> MemberAddResponse.newBuilder()

@@ -45,7 +45,7 @@ public final class V3Api {
         List<Rpc<?, ?>> methods = new ArrayList<>();
         methods.addAll(new KvService(context, limits).methods());
         methods.add(new WatchService(context, feed, watching.progressInterval()).watch());
-        methods.addAll(new ClusterService(context, changes).methods());
+        methods.addAll(new ClusterService(context, changes, limits.learners()).methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(new AuthService(context, new PasswordHashing(context)).methods());
         methods.addAll(HealthService.methods());

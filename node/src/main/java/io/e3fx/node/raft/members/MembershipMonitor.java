@@ -25,7 +25,6 @@ import io.e3fx.node.raft.settings.TerminationListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -249,19 +248,31 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         lookAtVerdicts();
     }
 
-    /** Raises the data format once all members know a newer one. Members that have never started will know it. */
+    /** Raises the data format for the v3 API. Later formats wait for the first command that needs them. */
     private void raiseFormat() {
+        if (raising.isDone()
+                && parts.consensus().applied().state().format() == DataFormat.ONE
+                && supports(DataFormat.TWO)) {
+            raising = parts.consensus()
+                    .propose(new Command.RaiseFormat(
+                            DataFormat.TWO, parts.clock().instant()));
+        }
+    }
+
+    /** Whether the cluster has this data format, or all members know it. Members that have never started will know it. */
+    public boolean supports(DataFormat format) {
         State state = parts.consensus().applied().state();
+        if (state.format().compareTo(format) >= 0) {
+            return true;
+        }
         List<MemberId> started = state.membership().members().stream()
                 .filter(member -> !member.name().isEmpty())
                 .map(ClusterMember::id)
                 .toList();
-        Optional<DataFormat> newest = introductions.newestOf(started);
-        if (raising.isDone()
-                && newest.filter(it -> it.compareTo(state.format()) > 0).isPresent()) {
-            Instant now = parts.clock().instant();
-            raising = parts.consensus().propose(new Command.RaiseFormat(newest.get(), now));
-        }
+        return introductions
+                .newestOf(started)
+                .filter(newest -> newest.compareTo(format) >= 0)
+                .isPresent();
     }
 
     private void lookAtVerdicts() {
@@ -453,6 +464,11 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                     .filter(view -> view.member().equals(member))
                     .mapToLong(view -> view.votes().raftIndex())
                     .findAny();
+        }
+
+        @Override
+        public boolean supports(DataFormat format) {
+            return MembershipMonitor.this.supports(format);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.MembershipChanges;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.raft.peer.PeerMessages.Votes;
@@ -41,6 +42,9 @@ final class MembershipRequests implements MembershipChanges {
 
         /** The last entry that another member has applied; empty if it did not respond to the last call. */
         OptionalLong appliedRaftIndex(MemberId member);
+
+        /** Whether all members can read this data format. */
+        boolean supports(DataFormat format);
 
         /** Asks all members anew; completes when this member knows each of them anew. */
         CompletableFuture<Void> askAnew();
@@ -89,6 +93,16 @@ final class MembershipRequests implements MembershipChanges {
             Optional<Membership.Problem> problem = promotionProblem(membership, change.member());
             if (problem.isPresent()) {
                 return CompletableFuture.completedFuture(problem);
+            }
+        }
+        if (change instanceof Command.AddLearner add && add.needsFormatThree()) {
+            // A request that is rejected must not raise the format.
+            if (membership.addLearner(add.member(), add.peerUrls(), add.maxLearners())
+                    instanceof Membership.Change.Refused(var problem)) {
+                return CompletableFuture.completedFuture(Optional.of(problem));
+            }
+            if (!connections.supports(DataFormat.THREE)) {
+                return checked(new Command.AddLearner(add.member(), add.peerUrls(), add.acceptedAt()), deadline);
             }
         }
         Optional<String> refusal = refusal(membership, change);

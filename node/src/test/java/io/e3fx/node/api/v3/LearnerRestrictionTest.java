@@ -54,7 +54,7 @@ class LearnerRestrictionTest {
                 change -> voter.consensus.propose(change).thenApply(committed -> committed.outcome()),
                 voter.feed,
                 new Lessor(voter.consensus, learner.clock(), System::nanoTime),
-                new V3Limits(128, 1000, 2),
+                new V3Limits(128, 1000, 2, 1),
                 new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3)),
                 AuthSettings.DEFAULT);
     }

@@ -62,9 +62,9 @@ final class ServedMethods {
                 clock.instant()));
         readiness.ready();
         context = new ServiceContext(member, feed.store(), new Callers(feed.tokens(), clock, AuthSettings.DEFAULT));
-        methods.addAll(new KvService(context, new V3Limits(128, 1000, 2)).methods());
+        methods.addAll(new KvService(context, new V3Limits(128, 1000, 2, 1)).methods());
         methods.addAll(new ClusterService(
-                        context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()))
+                        context, change -> consensus.propose(change).thenApply(committed -> committed.outcome()), 1)
                 .methods());
         methods.addAll(new MaintenanceService(context).methods());
         methods.addAll(HealthService.methods());

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.State;
@@ -97,6 +98,23 @@ class MembershipRequestsTest {
         away.apply(new Command.AddLearner(NEW, urls("new"), NOW));
         connections.since.clear();
         assertWaiting(strict(away).request(remove(NEW)));
+    }
+
+    @Test
+    void limitOfLearnersIsOneUntilAllMembersKnowFormatThree() {
+        FakeConsensus consensus = healthy(3);
+        Optional<Membership.Problem> tooMany = Optional.of(Membership.Problem.TOO_MANY_LEARNERS);
+        Command.OfMembers second = new Command.AddLearner(new MemberId(100), urls("second"), 2, NOW);
+        assertThat(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), 0, NOW)))
+                .isCompletedWithValue(tooMany);
+        connections.newest = DataFormat.TWO;
+        assertNoted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), 2, NOW)));
+        assertThat(strict(consensus).request(second)).isCompletedWithValue(tooMany);
+        assertThat(consensus.state.format()).isLessThan(DataFormat.THREE);
+
+        connections.newest = DataFormat.THREE;
+        assertNoted(strict(consensus).request(second));
+        assertThat(consensus.state.format()).isEqualTo(DataFormat.THREE);
     }
 
     @Test
@@ -229,6 +247,7 @@ class MembershipRequestsTest {
         private final Map<MemberId, Duration> since = new HashMap<>();
         private final List<MemberId> lostWhenAsked = new ArrayList<>();
         private boolean isHurried;
+        private DataFormat newest = DataFormat.NEWEST;
         private final Map<MemberId, Long> applied = new HashMap<>();
         private Collection<Votes> votes = new ArrayList<>();
 
@@ -240,6 +259,11 @@ class MembershipRequestsTest {
         @Override
         public boolean isConnectedFor(MemberId member, Duration duration) {
             return since.containsKey(member) && since.get(member).compareTo(duration) >= 0;
+        }
+
+        @Override
+        public boolean supports(DataFormat format) {
+            return newest.compareTo(format) >= 0;
         }
 
         @Override

@@ -1,0 +1,111 @@
+package io.e3fx.node.config;
+
+import io.e3fx.node.config.Flag.Group;
+import io.e3fx.node.config.Flag.Treatment.Used;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The flags and feature gates of optional cluster features. Earlier releases ignore them, so no combination prevents a start. */
+final class ClusterFlags {
+    private static final Flag<Long> MAX_LEARNERS = used(
+            "max-learners",
+            FlagTypes.lenient(FlagTypes.COUNT),
+            "1",
+            "The maximum number of learners; the member that is asked to add one enforces it.");
+    private static final Flag<Long> EXPERIMENTAL_MAX_LEARNERS = used(
+            "experimental-max-learners",
+            FlagTypes.COUNT,
+            "1",
+            "An old name of --max-learners, which takes precedence.");
+    static final Flag<List<String>> GATES = used(
+            "feature-gates",
+            FlagTypes.NAMES,
+            "",
+            "Comma-separated NAME=true or NAME=false; a gate takes precedence over its experimental flag.");
+    private static final Flag<Boolean> CHECKPOINT = used(
+            "experimental-enable-lease-checkpoint",
+            FlagTypes.SWITCH,
+            "false",
+            "Gate LeaseCheckpoint: a new leader continues the remaining TTL of leases, to within 5 minutes.");
+    private static final Flag<Boolean> CHECKPOINT_PERSIST = used(
+            "experimental-enable-lease-checkpoint-persist",
+            FlagTypes.SWITCH,
+            "false",
+            "Gate LeaseCheckpointPersist: checkpoints survive a restart. They also do without it, as in etcd 3.6.");
+
+    static final List<Flag<?>> ALL =
+            List.of(MAX_LEARNERS, EXPERIMENTAL_MAX_LEARNERS, GATES, CHECKPOINT, CHECKPOINT_PERSIST);
+
+    /** The gates that have an effect, with their flags in etcd 3.5. */
+    private static final Map<String, Flag<Boolean>> FLAGS_BY_GATE =
+            Map.of("LeaseCheckpoint", CHECKPOINT, "LeaseCheckpointPersist", CHECKPOINT_PERSIST);
+
+    /** The default of all gates above. */
+    private static final String ALL_ALPHA = "AllAlpha";
+
+    private ClusterFlags() {}
+
+    static int maxLearners(FlagValues settings) {
+        return (int)
+                Math.min(settings.value(given(settings, MAX_LEARNERS, EXPERIMENTAL_MAX_LEARNERS)), Integer.MAX_VALUE);
+    }
+
+    static boolean checkpointsLeases(FlagValues settings) {
+        return isEnabled(settings, CHECKPOINT);
+    }
+
+    static List<String> warnings(FlagValues settings) {
+        List<String> warnings = new ArrayList<>();
+        for (String entry : settings.value(GATES)) {
+            if (!entry.isEmpty() && value(entry).isEmpty()) {
+                warnings.add("--feature-gates: %s is ignored; use NAME=true or NAME=false."
+                        .formatted(FlagTexts.quote(entry)));
+            } else if (!entry.isEmpty()
+                    && !FLAGS_BY_GATE.containsKey(name(entry))
+                    && !name(entry).equals(ALL_ALPHA)) {
+                warnings.add("--feature-gates: %s has no effect; this member lacks that feature."
+                        .formatted(FlagTexts.quote(name(entry))));
+            }
+        }
+        if (isEnabled(settings, CHECKPOINT_PERSIST) && !checkpointsLeases(settings)) {
+            warnings.add("LeaseCheckpointPersist has no effect without LeaseCheckpoint.");
+        }
+        return warnings;
+    }
+
+    private static boolean isEnabled(FlagValues settings, Flag<Boolean> flag) {
+        Map<String, Boolean> gates = new HashMap<>();
+        settings.value(GATES).forEach(entry -> value(entry).ifPresent(value -> gates.put(name(entry), value)));
+        for (Map.Entry<String, Boolean> gate : gates.entrySet()) {
+            if (flag.equals(FLAGS_BY_GATE.get(gate.getKey()))) {
+                return gate.getValue();
+            }
+        }
+        return settings.isGiven(flag) ? settings.value(flag) : gates.getOrDefault(ALL_ALPHA, false);
+    }
+
+    private static String name(String entry) {
+        return entry.split("=", 2)[0].strip();
+    }
+
+    /** Empty unless the entry is a name, an equals sign and a boolean. */
+    private static Optional<Boolean> value(String entry) {
+        String[] parts = entry.split("=", 2);
+        try {
+            return parts.length == 2 ? Optional.of(FlagTypes.SWITCH.parse(parts[1].strip())) : Optional.empty();
+        } catch (InvalidValueException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static <T> Flag<T> given(FlagValues settings, Flag<T> preferred, Flag<T> old) {
+        return settings.isGiven(preferred) ? preferred : old;
+    }
+
+    private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, String help) {
+        return new Flag<>(name, type, defaultText, new Used(Group.CLUSTER, help));
+    }
+}

@@ -199,12 +199,19 @@ final class Node implements AutoCloseable {
                 identity.data(),
                 heap.roomForKeys(),
                 startedAt);
-        Runnable published = () -> {
+        Runnable serve = () -> {
             readiness.ready();
             // Test containers and scripts wait for these words of etcd.
             log.info("ready to serve client requests");
             ready.run();
         };
+        NodeConfig.CorruptionChecks checks = config.cluster().corruptionChecks();
+        CorruptionChecker checker =
+                closedLast(new CorruptionChecker(identity.memberId(), consensus, consensus::hashOf, clock));
+        checker.start(checks);
+        Runnable published = checks.atStart() && !folder.isFirstStart()
+                ? () -> checker.checkAtStart(CorruptionChecker.MAX_START_DELAY, serve, terminationListener)
+                : serve;
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, config);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();

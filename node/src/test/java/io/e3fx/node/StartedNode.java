@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /** A whole member in this process, started from flags and variables as {@link Main} does. */
 final class StartedNode implements AutoCloseable, TerminationListener {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .sslContext(TestTls.client("client"))
@@ -66,6 +67,11 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         return this;
     }
 
+    /** Waits until the member reports that it cannot continue, and returns the reason. */
+    String awaitFailure() throws Exception {
+        return failure.get();
+    }
+
     /** The port of the first client URL. */
     int port() {
         return run.config().urls().listenClient().getFirst().port();
@@ -92,6 +98,7 @@ final class StartedNode implements AutoCloseable, TerminationListener {
 
     @Override
     public void failed(String what, Throwable cause) {
+        failure.complete(what);
         ready.completeExceptionally(cause);
     }
 

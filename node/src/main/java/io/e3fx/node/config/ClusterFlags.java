@@ -2,6 +2,8 @@ package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Group;
 import io.e3fx.node.config.Flag.Treatment.Used;
+import io.e3fx.node.config.NodeConfig.CorruptionChecks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,13 +37,60 @@ final class ClusterFlags {
             FlagTypes.SWITCH,
             "false",
             "Gate LeaseCheckpointPersist: checkpoints survive a restart. They also do without it, as in etcd 3.6.");
+    private static final Flag<Boolean> INITIAL_CHECK = used(
+            "experimental-initial-corrupt-check",
+            FlagTypes.SWITCH,
+            "false",
+            "Gate InitialCorruptCheck: a restarted member exits if its v3 keys differ from those of its peers.");
+    private static final Flag<String> CHECK_TIME = used(
+            "corrupt-check-time",
+            FlagTypes.lenient(FlagTypes.DURATION),
+            "0s",
+            "Time between the leader's comparisons of all members, which raise CORRUPT; never when 0.");
+    private static final Flag<String> EXPERIMENTAL_CHECK_TIME = used(
+            "experimental-corrupt-check-time",
+            FlagTypes.DURATION,
+            "0s",
+            "The name of --corrupt-check-time before etcd 3.6; the newer name takes precedence.");
+    private static final Flag<Boolean> COMPACT_CHECK = used(
+            "experimental-compact-hash-check-enabled",
+            FlagTypes.lenient(FlagTypes.SWITCH),
+            "false",
+            "Gate CompactHashCheck: the leader compares all members after a compaction, which raises CORRUPT.");
+    private static final Flag<String> COMPACT_CHECK_TIME = used(
+            "compact-hash-check-time",
+            FlagTypes.lenient(FlagTypes.DURATION),
+            "1m",
+            "Time between the checks of CompactHashCheck.");
+    private static final Flag<String> EXPERIMENTAL_COMPACT_CHECK_TIME = used(
+            "experimental-compact-hash-check-time",
+            FlagTypes.lenient(FlagTypes.DURATION),
+            "1m",
+            "The name of --compact-hash-check-time before etcd 3.6; the newer name takes precedence.");
 
-    static final List<Flag<?>> ALL =
-            List.of(MAX_LEARNERS, EXPERIMENTAL_MAX_LEARNERS, GATES, CHECKPOINT, CHECKPOINT_PERSIST);
+    static final List<Flag<?>> ALL = List.of(
+            MAX_LEARNERS,
+            EXPERIMENTAL_MAX_LEARNERS,
+            GATES,
+            CHECKPOINT,
+            CHECKPOINT_PERSIST,
+            INITIAL_CHECK,
+            CHECK_TIME,
+            EXPERIMENTAL_CHECK_TIME,
+            COMPACT_CHECK,
+            COMPACT_CHECK_TIME,
+            EXPERIMENTAL_COMPACT_CHECK_TIME);
 
     /** The gates that have an effect, with their flags in etcd 3.5. */
-    private static final Map<String, Flag<Boolean>> FLAGS_BY_GATE =
-            Map.of("LeaseCheckpoint", CHECKPOINT, "LeaseCheckpointPersist", CHECKPOINT_PERSIST);
+    private static final Map<String, Flag<Boolean>> FLAGS_BY_GATE = Map.of(
+            "LeaseCheckpoint",
+            CHECKPOINT,
+            "LeaseCheckpointPersist",
+            CHECKPOINT_PERSIST,
+            "InitialCorruptCheck",
+            INITIAL_CHECK,
+            "CompactHashCheck",
+            COMPACT_CHECK);
 
     /** The default of all gates above. */
     private static final String ALL_ALPHA = "AllAlpha";
@@ -55,6 +104,23 @@ final class ClusterFlags {
 
     static boolean checkpointsLeases(FlagValues settings) {
         return isEnabled(settings, CHECKPOINT);
+    }
+
+    static CorruptionChecks corruptionChecks(FlagValues settings) {
+        return new CorruptionChecks(
+                isEnabled(settings, INITIAL_CHECK),
+                interval(settings, given(settings, CHECK_TIME, EXPERIMENTAL_CHECK_TIME)),
+                isEnabled(settings, COMPACT_CHECK)
+                        ? interval(settings, given(settings, COMPACT_CHECK_TIME, EXPERIMENTAL_COMPACT_CHECK_TIME))
+                        : Duration.ZERO);
+    }
+
+    /** An interval that is not positive means the default. */
+    private static Duration interval(FlagValues settings, Flag<String> flag) {
+        return V3Flags.period(settings.value(flag))
+                .filter(Duration::isPositive)
+                .or(() -> V3Flags.period(flag.defaultText()))
+                .orElseThrow();
     }
 
     static List<String> warnings(FlagValues settings) {

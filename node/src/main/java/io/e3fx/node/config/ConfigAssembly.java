@@ -217,7 +217,8 @@ final class ConfigAssembly {
                 Duration.ofMillis(heartbeatMillis),
                 Duration.ofMillis(electionMillis),
                 ClusterFlags.maxLearners(settings),
-                ClusterFlags.checkpointsLeases(settings));
+                ClusterFlags.checkpointsLeases(settings),
+                ClusterFlags.corruptionChecks(settings));
     }
 
     private static void checkTimes(long heartbeatMillis, long electionMillis) throws ConfigException {

@@ -77,6 +77,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param electionTimeout time without one before an election begins, at least five heartbeats, at most 50 s
      * @param maxLearners how many learners the cluster may have after this member adds one
      * @param checkpointsLeases whether this member records the remaining TTL of leases while it leads
+     * @param corruptionChecks when it compares its data with that of its peers
      */
     public record Cluster(
             InitialCluster initial,
@@ -86,7 +87,17 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             Duration heartbeatInterval,
             Duration electionTimeout,
             int maxLearners,
-            boolean checkpointsLeases) {}
+            boolean checkpointsLeases,
+            CorruptionChecks corruptionChecks) {}
+
+    /**
+     * When members compare the hashes of their v3 keys.
+     *
+     * @param atStart whether at each start but the first
+     * @param interval between the leader's checks of the current revision; zero for none
+     * @param compactionInterval between its checks of the last compaction; zero for none
+     */
+    public record CorruptionChecks(boolean atStart, Duration interval, Duration compactionInterval) {}
 
     /**
      * The clients of the member, and how it serves them.

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 final class OtherVersions {
     private static final String SWITCHES = """
             cluster-active-size cluster-remove-delay cluster-sync-interval config discovery-insecure-skip-tls-verify
-            discovery-insecure-transport enable-distributed-tracing enable-log-rotation experimental-compact-hash-check-enabled
+            discovery-insecure-transport enable-distributed-tracing enable-log-rotation
             experimental-enable-distributed-tracing experimental-memory-mlock experimental-stop-grpc-service-on-defrag
             experimental-txn-mode-write-with-shared-buffer force max-result-buffer max-retry-attempts memory-mlock
             next-cluster-version-compatible peer-election-timeout peer-heartbeat-interval peer-skip-client-san-verification
@@ -16,12 +16,12 @@ final class OtherVersions {
             """;
 
     private static final String OTHERS = """
-            backend-bbolt-freelist-type bootstrap-defrag-threshold-megabytes client-cert-file client-key-file compact-hash-check-time
-            compaction-batch-limit compaction-sleep-interval corrupt-check-time discovery-cacert discovery-cert discovery-dial-timeout
+            backend-bbolt-freelist-type bootstrap-defrag-threshold-megabytes client-cert-file client-key-file
+            compaction-batch-limit compaction-sleep-interval discovery-cacert discovery-cert discovery-dial-timeout
             discovery-keepalive-time discovery-keepalive-timeout discovery-key discovery-password discovery-request-timeout
             discovery-user distributed-tracing-address distributed-tracing-instance-id distributed-tracing-sampling-rate
             distributed-tracing-service-name downgrade-check-time experimental-bootstrap-defrag-threshold-megabytes
-            experimental-compact-hash-check-time experimental-compaction-sleep-interval experimental-distributed-tracing-address
+            experimental-compaction-sleep-interval experimental-distributed-tracing-address
             experimental-distributed-tracing-instance-id experimental-distributed-tracing-sampling-rate
             experimental-distributed-tracing-service-name experimental-downgrade-check-time
             experimental-snapshot-catch-up-entries grpc-additional-server-options

@@ -12,6 +12,7 @@ import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.machine.HashRequest;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.MembershipChanges;
@@ -43,6 +44,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -181,7 +183,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts behindPort = new PeerCallHandler.Parts(
-                clusterId, limits.entryBytes(), new TakingAsLeader(), members, measurements::appendReceived);
+                clusterId,
+                limits.entryBytes(),
+                new TakingAsLeader(),
+                members,
+                measurements::appendReceived,
+                request -> request.hashAsync(this));
         parameters.put(
                 PeerTransport.Parts.KEY,
                 new PeerTransport.Parts(
@@ -411,6 +418,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     /** Whether commands of this data format may be proposed: all members can read it. */
     public boolean supports(DataFormat format) {
         return members.supports(format);
+    }
+
+    /** Asks another member for a hash of its keys; completes or fails within the request timeout. */
+    public CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request) {
+        return links.hash(member, request, timing.request());
     }
 
     /** The times of leases; asks the leader. */

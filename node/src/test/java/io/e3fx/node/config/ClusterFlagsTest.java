@@ -2,6 +2,7 @@ package io.e3fx.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,24 @@ class ClusterFlagsTest {
     void gateTakesPrecedenceOverItsFlag(String line, boolean expected) throws Exception {
         assertThat(run(line).config().cluster().checkpointsLeases()).isEqualTo(expected);
         assertThat(run(line).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "--experimental-initial-corrupt-check --experimental-corrupt-check-time=5s; true; 5; 0",
+                "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true --corrupt-check-time=1m; true; 60; 60",
+                "--experimental-compact-hash-check-enabled --experimental-compact-hash-check-time=2s; false; 0; 2",
+                "--feature-gates=CompactHashCheck=true --compact-hash-check-time=3s; false; 0; 3",
+                "--feature-gates=CompactHashCheck=true --compact-hash-check-time=0 --corrupt-check-time=-1s; false; 0; 60",
+                "--compact-hash-check-time=3s --corrupt-check-time=often; false; 0; 0"
+            })
+    void corruptionChecksHaveBothSpellings(String line, boolean atStart, long seconds, long compactionSeconds)
+            throws Exception {
+        assertThat(run(line).config().cluster().corruptionChecks())
+                .isEqualTo(new NodeConfig.CorruptionChecks(
+                        atStart, Duration.ofSeconds(seconds), Duration.ofSeconds(compactionSeconds)));
     }
 
     @Test

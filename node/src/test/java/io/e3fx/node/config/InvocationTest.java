@@ -45,7 +45,8 @@ class InvocationTest {
                         Duration.ofMillis(100),
                         Duration.ofSeconds(1),
                         1,
-                        false),
+                        false,
+                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO)),
                 new Access(
                         List.of("*"),
                         List.of("*"),
@@ -165,7 +166,8 @@ class InvocationTest {
                         Duration.ofMillis(50),
                         Duration.ofMillis(500),
                         1,
-                        false),
+                        false,
+                        new NodeConfig.CorruptionChecks(false, Duration.ZERO, Duration.ZERO)),
                 new Access(
                         List.of("https://a.example", "http://b.example:8080"),
                         List.of("x", "y"),

@@ -6,6 +6,7 @@ import io.e3fx.node.machine.BatchCodec;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.machine.CorruptDataException;
+import io.e3fx.node.machine.HashRequest;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.NotPossibleException;
@@ -21,8 +22,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -44,6 +47,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     private final Host host;
     private final SerialFollower ratis;
     private final ObjLongConsumer<MemberId> appendReceived;
+    private final Function<HashRequest, CompletableFuture<OptionalInt>> hashes;
 
     /**
      * What is behind the port.
@@ -53,13 +57,15 @@ public final class PeerCallHandler implements PeerServer.Service {
      * @param leader takes batches if this member leads
      * @param host this member
      * @param appendReceived hears of each append request with entries
+     * @param hashes hashes this member's keys; must not block
      */
     public record Parts(
             ClusterId clusterId,
             int mostBatchBytes,
             Leader leader,
             Host host,
-            ObjLongConsumer<MemberId> appendReceived) {}
+            ObjLongConsumer<MemberId> appendReceived,
+            Function<HashRequest, CompletableFuture<OptionalInt>> hashes) {}
 
     public PeerCallHandler(Parts parts, SerialFollower ratis) {
         this.clusterId = parts.clusterId();
@@ -68,6 +74,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         this.host = parts.host();
         this.ratis = ratis;
         this.appendReceived = parts.appendReceived();
+        this.hashes = parts.hashes();
     }
 
     /** Serves the other members if this one leads. */
@@ -144,6 +151,7 @@ public final class PeerCallHandler implements PeerServer.Service {
             case PeerCalls.LEASE_TIME_LEFT ->
                 leader.leases().left(numberOfCluster(content)).thenApply(PeerCallHandler::time);
             case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(mostBatchBytes));
+            case PeerCalls.HASH -> hash(content);
             case PeerCalls.TELL -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
             default -> throw refused("no call of this version: " + kind);
         };
@@ -197,6 +205,20 @@ public final class PeerCallHandler implements PeerServer.Service {
         }
         // The apply step answers with the outcome; nothing is left to check here.
         return leader.take(batch).thenApply(_ -> new byte[0]);
+    }
+
+    private CompletableFuture<byte[]> hash(byte[] content) throws PeerException {
+        checkCluster(content);
+        if (content.length != 3 * Long.BYTES) {
+            throw refused("no call of this version");
+        }
+        ByteBuffer in = ByteBuffer.wrap(content).position(Long.BYTES);
+        return hashes.apply(new HashRequest(in.getLong(), in.getLong()))
+                .thenApply(hash -> hash.isEmpty()
+                        ? new byte[0]
+                        : ByteBuffer.allocate(Integer.BYTES)
+                                .putInt(hash.getAsInt())
+                                .array());
     }
 
     private Introduction introduced(byte[] content) throws PeerException {

@@ -48,5 +48,11 @@ public final class PeerCalls {
     /** Nothing, answered with the eight bytes of the largest entry size that the member accepts. */
     static final int MAX_ENTRY_BYTES = 13;
 
+    /**
+     * The eight bytes each of the cluster's ID and of the two revisions of a {@link io.e3fx.node.machine.HashRequest}; answered with
+     * the four of the hash, or with nothing. A release that hashes differently needs another call, or members raise false alarms.
+     */
+    static final int HASH = 14;
+
     private PeerCalls() {}
 }

@@ -2,6 +2,7 @@ package io.e3fx.node.raft.peer;
 
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.machine.HashRequest;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.NotPossibleException;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,6 +98,19 @@ public final class PeerLinks implements AutoCloseable {
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong() < entryBytes)
                 .exceptionally(failure -> failure.getCause() instanceof PeerException told
                         && told.reason() == PeerException.Reason.REFUSED);
+    }
+
+    /** Asks a member for a hash of its keys; fails if it does not respond in time, or is of a release without this call. */
+    public CompletableFuture<OptionalInt> hash(MemberId of, HashRequest request, Duration most) {
+        byte[] content = ByteBuffer.allocate(3 * Long.BYTES)
+                .putLong(clusterId.value())
+                .putLong(request.revision())
+                .putLong(request.compactedRevision())
+                .array();
+        return call(of, PeerCalls.HASH, content, most)
+                .thenApply(bytes -> bytes.length == 0
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(ByteBuffer.wrap(bytes).getInt()));
     }
 
     /** Asks a member for its term. */

@@ -1,0 +1,175 @@
+package io.e3fx.node;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.config.NodeConfig.CorruptionChecks;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.Consensus;
+import io.e3fx.node.machine.HashRequest;
+import io.e3fx.node.machine.Leadership;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.raft.settings.TerminationListener;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.V3Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the hash of this member's v3 keys with those of its peers, on a thread of its own. A peer that cannot compute the same
+ * hash, for whatever reason, is skipped.
+ */
+final class CorruptionChecker implements AutoCloseable {
+    /** How long the initial check may delay a start. */
+    static final Duration MAX_START_DELAY = Duration.ofSeconds(1);
+
+    private static final Logger log = LoggerFactory.getLogger(CorruptionChecker.class);
+
+    private final MemberId self;
+    private final Consensus consensus;
+    private final Peers peers;
+    private final InstantSource clock;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("corruption-check").factory());
+
+    /** The newest compaction at which all members have agreed. Confined to the thread. */
+    private long checkedCompactedRevision;
+
+    /** The other members. */
+    interface Peers {
+        /** Completes or fails within a bounded time. */
+        CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request);
+    }
+
+    CorruptionChecker(MemberId self, Consensus consensus, Peers peers, InstantSource clock) {
+        this.self = self;
+        this.consensus = consensus;
+        this.peers = peers;
+        this.clock = clock;
+    }
+
+    /** Starts the periodic checks that are enabled. */
+    void start(CorruptionChecks checks) {
+        schedule(this::checkCurrentRevision, checks.interval());
+        schedule(this::checkCompaction, checks.compactionInterval());
+    }
+
+    private void schedule(Runnable check, Duration interval) {
+        Runnable guarded = () -> {
+            try {
+                check.run();
+            } catch (RuntimeException e) {
+                // An exception would cancel all later checks.
+                log.warn("corruption check failed", e);
+            }
+        };
+        if (interval.isPositive()) {
+            var _ = thread.scheduleWithFixedDelay(guarded, interval.toNanos(), interval.toNanos(), NANOSECONDS);
+        }
+    }
+
+    /**
+     * Stops this member if it differs from a peer, unless a majority agrees with it. Does not block. The member must have caught up:
+     * an old membership may name peers that have diverged since {@code --force-new-cluster}.
+     *
+     * @param maxDelay after this time the start continues, and so does the check
+     * @param proceed continues the start; not called after a mismatch that is found in time
+     */
+    void checkAtStart(Duration maxDelay, Runnable proceed, TerminationListener terminationListener) {
+        var _ = CompletableFuture.completedFuture(terminationListener)
+                .thenApplyAsync(this::passesAtStart, thread)
+                .exceptionally(failure -> {
+                    log.warn("initial corruption check skipped", failure);
+                    return true;
+                })
+                .completeOnTimeout(true, maxDelay.toNanos(), NANOSECONDS)
+                .thenAccept(passed -> {
+                    if (passed) {
+                        proceed.run();
+                    }
+                });
+    }
+
+    private boolean passesAtStart(TerminationListener terminationListener) {
+        State state = consensus.applied().state();
+        MemberHashes hashes = compare(state, state.v3().revision());
+        if (hashes.suspects().contains(self)) {
+            terminationListener.failed(
+                    "member " + self + " found data inconsistency with peers",
+                    new IOException(
+                            hashes.text()
+                                    + "; remove the member whose data is corrupt, and add it again with an empty data directory"));
+            return false;
+        }
+        log.info("initial corruption check passed {} differing={}", hashes.text(), hashes.suspects());
+        return true;
+    }
+
+    /** Raises CORRUPT if this member leads and the members differ at its revision. Blocks. */
+    void checkCurrentRevision() {
+        if (leads()) {
+            State state = consensus.applied().state();
+            raiseAlarms(compare(state, state.v3().revision()));
+        }
+    }
+
+    /** The same at the revision of the last compaction, until all members have agreed on it. Blocks. */
+    void checkCompaction() {
+        State state = consensus.applied().state();
+        long compactedRevision = state.v3().keyspace().compactedRevision();
+        if (leads() && compactedRevision > checkedCompactedRevision) {
+            MemberHashes hashes = compare(state, compactedRevision);
+            raiseAlarms(hashes);
+            if (hashes.agree() && hashes.isComplete()) {
+                checkedCompactedRevision = compactedRevision;
+            }
+        }
+    }
+
+    private boolean leads() {
+        return consensus.leadership().role() == Leadership.Role.LEADER;
+    }
+
+    private MemberHashes compare(State state, long revision) {
+        Keyspace keyspace = state.v3().keyspace();
+        HashRequest request = new HashRequest(revision, keyspace.compactedRevision());
+        Set<MemberId> members = state.membership().byId().keySet();
+        Map<MemberId, CompletableFuture<OptionalInt>> responses = new HashMap<>();
+        for (MemberId member : members) {
+            if (!member.equals(self)) {
+                responses.put(member, peers.hashOf(member, request).exceptionally(_ -> OptionalInt.empty()));
+            }
+        }
+        Map<MemberId, Integer> hashes = new HashMap<>();
+        hashes.put(self, request.hash(state).orElseThrow());
+        responses.forEach((member, response) -> response.join().ifPresent(hash -> hashes.put(member, hash)));
+        return new MemberHashes(revision, hashes, members.size());
+    }
+
+    /** An alarm whose proposal fails is raised by the next check. */
+    private void raiseAlarms(MemberHashes hashes) {
+        for (long member : hashes.alarmIds()) {
+            Alarm alarm = new Alarm(member, Alarm.Kind.CORRUPT);
+            if (!consensus.applied().state().v3().spaceQuota().alarms().contains(alarm)) {
+                log.error("members have different data {}", hashes.text());
+                var _ = consensus.propose(new Command.OfV3<>(new V3Request.Arm(alarm), clock.instant()));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

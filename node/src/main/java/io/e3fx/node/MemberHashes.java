@@ -1,0 +1,51 @@
+package io.e3fx.node;
+
+import io.e3fx.node.cluster.MemberId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The hashes of the v3 keys of several members, at the same revision and compaction.
+ *
+ * @param revision at which they were computed
+ * @param byMember without the members that could not be compared
+ * @param members the size of the cluster
+ */
+record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members) {
+    MemberHashes {
+        byMember = Collections.unmodifiableMap(new TreeMap<>(byMember));
+    }
+
+    boolean agree() {
+        return byMember.values().stream().distinct().count() <= 1;
+    }
+
+    boolean isComplete() {
+        return byMember.size() == members;
+    }
+
+    /** The members that differ from another one and have no majority of the cluster on their side. */
+    List<MemberId> suspects() {
+        return byMember.entrySet().stream()
+                .filter(entry -> !agree() && Collections.frequency(byMember.values(), entry.getValue()) <= members / 2)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The member IDs for CORRUPT alarms. As in etcd 3.6, 0 stands for the whole cluster if no majority agrees. */
+    List<Long> alarmIds() {
+        List<MemberId> suspects = suspects();
+        return suspects.size() == byMember.size()
+                ? List.of(0L)
+                : suspects.stream().map(MemberId::value).toList();
+    }
+
+    /** For the log; hashes are unsigned, as {@code etcdctl endpoint hashkv} prints them. */
+    String text() {
+        Map<MemberId, String> hashes = new TreeMap<>();
+        byMember.forEach((member, hash) -> hashes.put(member, Integer.toUnsignedString(hash)));
+        return "revision=" + revision + " hashes=" + hashes;
+    }
+}

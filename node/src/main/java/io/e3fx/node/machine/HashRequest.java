@@ -1,0 +1,31 @@
+package io.e3fx.node.machine;
+
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.KeyspaceHash;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Asks for the hash of the v3 keys. All healthy members that can compute it get the same result.
+ *
+ * @param revision the newest one that is hashed
+ * @param compactedRevision the last compaction, on which the hash also depends
+ */
+public record HashRequest(long revision, long compactedRevision) {
+    /** Empty if the state lacks the revision or is compacted differently. Takes time in proportion to the whole store. */
+    public OptionalInt hash(State state) {
+        Keyspace keyspace = state.v3().keyspace();
+        return keyspace.revision() >= revision && keyspace.compactedRevision() == compactedRevision
+                ? OptionalInt.of(KeyspaceHash.of(keyspace, revision))
+                : OptionalInt.empty();
+    }
+
+    /** Hashes a member's state on a thread of its own. A member that is behind catches up first: under load, followers always are. */
+    public CompletableFuture<OptionalInt> hashAsync(Consensus member) {
+        Applied applied = member.applied();
+        Keyspace keyspace = applied.state().v3().keyspace();
+        boolean isBehind = keyspace.revision() < revision || keyspace.compactedRevision() < compactedRevision;
+        return (isBehind ? member.readBarrier() : CompletableFuture.completedFuture(applied))
+                .thenApplyAsync(current -> hash(current.state()), Thread::startVirtualThread);
+    }
+}

@@ -235,7 +235,8 @@ final class Node implements AutoCloseable {
     }
 
     private static ApiLimits apiLimits(NodeConfig.Grpc grpc, int maxRequestBytes) {
-        var keepalive = new RpcLimits.Keepalive(grpc.keepaliveInterval(), grpc.keepaliveTimeout());
+        var keepalive =
+                new RpcLimits.Keepalive(grpc.keepaliveInterval(), grpc.keepaliveTimeout(), grpc.keepaliveMinTime());
         return ApiLimits.DEFAULT.withRpc(maxRequestBytes, grpc.maxStreams(), keepalive);
     }
 

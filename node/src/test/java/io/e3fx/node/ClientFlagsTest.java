@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -24,6 +25,9 @@ class ClientFlagsTest {
     private static final String KEY = "{\"key\":\"aw==\"}";
     private static final int SETTINGS = 4;
     private static final int PING = 6;
+    private static final int HEADERS = 1;
+    private static final int GOAWAY = 7;
+    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
 
     @TempDir
     private Path folder;
@@ -37,11 +41,33 @@ class ClientFlagsTest {
                         "--grpc-keepalive-timeout=100ms");
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
             socket.setSoTimeout(60_000);
-            socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(ISO_8859_1));
+            socket.getOutputStream().write(PREFACE.getBytes(ISO_8859_1));
             DataInputStream in = new DataInputStream(socket.getInputStream());
 
             assertThat(HexFormat.of().formatHex(nextFrame(in, SETTINGS))).contains("000300000007");
             assertThat(nextFrame(in, PING)).hasSize(8);
+            in.readAllBytes();
+            assertThat(in.read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void clientThatPingsTooOftenDuringAWatchIsDisconnected() throws Exception {
+        try (StartedNode node = StartedNode.alone(folder, "--grpc-keepalive-min-time=1h");
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(PREFACE.getBytes(ISO_8859_1));
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            // POST, http, then literal values for :path, :authority and content-type (RFC 7541, appendix A).
+            String headers = "\203\206\4\31/etcdserverpb.Watch/Watch\1\11localhost\17\20\20application/grpc";
+            sendFrame(socket, HEADERS, 4, 1, headers);
+            for (int i = 0; i < 3; i++) {
+                sendFrame(socket, PING, 0, 0, "12345678");
+                assertThat(nextFrame(in, PING)).asString(ISO_8859_1).isEqualTo("12345678");
+            }
+            sendFrame(socket, PING, 0, 0, "12345678");
+
+            assertThat(nextFrame(in, GOAWAY)).asString(ISO_8859_1).isEqualTo("\0\0\0\1\0\0\0\13too_many_pings");
             in.readAllBytes();
             assertThat(in.read()).isEqualTo(-1);
         }
@@ -121,6 +147,16 @@ class ClientFlagsTest {
             }
         }
         return text.toString();
+    }
+
+    private static void sendFrame(Socket socket, int type, int flags, int stream, String payload) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(9 + payload.length())
+                        .putInt(payload.length() << 8 | type)
+                        .put((byte) flags)
+                        .putInt(stream)
+                        .put(payload.getBytes(ISO_8859_1))
+                        .array());
     }
 
     /** The payload of the next HTTP/2 frame of this type. */

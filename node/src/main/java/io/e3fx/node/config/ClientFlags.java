@@ -35,6 +35,13 @@ final class ClientFlags {
             "20s",
             new Used(
                     Group.V3, "The connection is closed if that ping gets no response in this time; no pings when 0."));
+    private static final Flag<String> KEEPALIVE_MIN_TIME = new Flag<>(
+            "grpc-keepalive-min-time",
+            FlagTypes.DURATION,
+            "0",
+            new Used(
+                    Group.V3,
+                    "A gRPC client that keeps pinging more often is disconnected; no limit when 0 (etcd's own default is 5s)."));
     private static final Flag<Optional<Jwt>> AUTH_TOKEN = new Flag<>(
             "auth-token",
             FlagTypes.lenient(ClientFlags::jwt),
@@ -53,8 +60,14 @@ final class ClientFlags {
             "10",
             new Used(Group.SECURITY, "The bcrypt cost of new v3 passwords, from 4 to 31."));
 
-    static final List<Flag<?>> ALL =
-            List.of(MAX_STREAMS, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT, AUTH_TOKEN, AUTH_TOKEN_TTL, BCRYPT_COST);
+    static final List<Flag<?>> ALL = List.of(
+            MAX_STREAMS,
+            KEEPALIVE_INTERVAL,
+            KEEPALIVE_TIMEOUT,
+            KEEPALIVE_MIN_TIME,
+            AUTH_TOKEN,
+            AUTH_TOKEN_TTL,
+            BCRYPT_COST);
 
     private ClientFlags() {}
 
@@ -66,7 +79,8 @@ final class ClientFlags {
                 interval.isPositive() && interval.compareTo(MIN_KEEPALIVE_INTERVAL) < 0
                         ? MIN_KEEPALIVE_INTERVAL
                         : interval,
-                V3Flags.period(settings.value(KEEPALIVE_TIMEOUT)).orElse(Duration.ZERO));
+                V3Flags.period(settings.value(KEEPALIVE_TIMEOUT)).orElse(Duration.ZERO),
+                V3Flags.period(settings.value(KEEPALIVE_MIN_TIME)).orElse(Duration.ZERO));
     }
 
     static Auth auth(FlagValues settings) {

@@ -136,8 +136,10 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param maxStreams open calls on one connection, from 1 on
      * @param keepaliveInterval the silence after which a client is pinged; zero for no pings
      * @param keepaliveTimeout how long its response may take; zero for no pings
+     * @param keepaliveMinTime the shortest time between the pings of a client; zero for no limit
      */
-    public record Grpc(int maxStreams, Duration keepaliveInterval, Duration keepaliveTimeout) {}
+    public record Grpc(
+            int maxStreams, Duration keepaliveInterval, Duration keepaliveTimeout, Duration keepaliveMinTime) {}
 
     /**
      * The settings of v3 logins.

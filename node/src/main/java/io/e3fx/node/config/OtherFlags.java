@@ -22,7 +22,6 @@ final class OtherFlags {
 
     private static final Treatment V3 =
             new WithoutEffect("it tunes etcd's storage engine, which this member does not use");
-    private static final Treatment PINGS = new WithoutEffect("clients may ping at any rate");
     private static final Treatment PROFILES = new WithoutEffect("this member has no Go profiles; use the JDK's tools");
     private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
     private static final Treatment ELECTION = new WithoutEffect("elections work in their own way in this node");
@@ -60,7 +59,6 @@ final class OtherFlags {
             new Flag<>("pre-vote", FlagTypes.SWITCH, "false", ELECTION),
             new Flag<>("backend-batch-interval", FlagTypes.DURATION, "0", V3),
             new Flag<>("backend-batch-limit", FlagTypes.INTEGER, "0", V3),
-            new Flag<>("grpc-keepalive-min-time", FlagTypes.DURATION, "5s", PINGS),
             new Flag<>("experimental-backend-bbolt-freelist-type", FlagTypes.TEXT, "array", V3),
             new Flag<>("experimental-compaction-batch-limit", FlagTypes.INTEGER, "1000", V3),
             new Flag<>("experimental-warning-apply-duration", FlagTypes.DURATION, "100ms", V3),

@@ -55,7 +55,8 @@ class InvocationTest {
                         V2Api.SERVED,
                         new V3Api(
                                 Gateway.SERVED, 128, 1_572_864, 0, new Retention.Everything(), Duration.ofMinutes(10)),
-                        new NodeConfig.Grpc(Integer.MAX_VALUE, Duration.ofHours(2), Duration.ofSeconds(20)),
+                        new NodeConfig.Grpc(
+                                Integer.MAX_VALUE, Duration.ofHours(2), Duration.ofSeconds(20), Duration.ZERO),
                         new NodeConfig.Auth(Duration.ofMinutes(5), 10, Optional.empty()),
                         List.of()),
                 new Operation(
@@ -175,7 +176,7 @@ class InvocationTest {
                         Optional.empty(),
                         V2Api.OFF,
                         new V3Api(Gateway.OFF, 256, 1000, 2000, new Retention.Revisions(50), Duration.ofMinutes(10)),
-                        new NodeConfig.Grpc(7, Duration.ofSeconds(1), Duration.ZERO),
+                        new NodeConfig.Grpc(7, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO),
                         new NodeConfig.Auth(
                                 Duration.ofSeconds(60),
                                 4,
@@ -329,11 +330,11 @@ class InvocationTest {
 
     @Test
     void flagWithoutEffectIsAcceptedWithOneWarning() throws Exception {
-        assertThat(run("--max-wals", "7", "--grpc-keepalive-min-time=1s", "--max-wals=8", "--logger=zap")
+        assertThat(run("--max-wals", "7", "--enable-pprof", "--max-wals=8", "--logger=zap")
                         .warnings())
                 .containsExactly(
                         "--max-wals has no effect: this node looks after the files of its log itself.",
-                        "--grpc-keepalive-min-time has no effect: clients may ping at any rate.",
+                        "--enable-pprof has no effect: this member has no Go profiles; use the JDK's tools.",
                         "--logger has no effect: the log has one form, text in lines.");
     }
 

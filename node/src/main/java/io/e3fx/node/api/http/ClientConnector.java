@@ -49,6 +49,9 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
+        if (http2.isPresent() && http2.get().keepalive().minTime().isPositive()) {
+            addEventListener(new PingEnforcement(http2.get().keepalive().minTime()));
+        }
     }
 
     private static ConnectionFactory[] protocols(

@@ -24,13 +24,14 @@ public record RpcLimits(
     static final CallStatus NO_ROOM = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /**
-     * Pings from the server; none are sent unless both times are positive.
+     * Pings in both directions. The server sends none unless interval and timeout are positive.
      *
      * @param interval the silence after which a client is pinged
      * @param timeout how long its response may take before the connection is closed
+     * @param minTime the shortest time between the pings of a client; zero for no limit
      */
-    public record Keepalive(Duration interval, Duration timeout) {
-        static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO);
+    public record Keepalive(Duration interval, Duration timeout, Duration minTime) {
+        static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
         boolean isEnabled() {
             return interval.isPositive() && timeout.isPositive();

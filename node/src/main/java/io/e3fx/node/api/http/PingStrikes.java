@@ -1,0 +1,41 @@
+package io.e3fx.node.api.http;
+
+import java.time.Duration;
+
+/** The keepalive enforcement of gRPC for Go, as etcd configures it, for one connection. Thread-safe. */
+final class PingStrikes {
+    private static final int MAX_STRIKES = 2;
+
+    /** A client without an open call has no reason to ping. */
+    private static final Duration MIN_IDLE_TIME = Duration.ofHours(2);
+
+    private final Duration minTime;
+
+    /** Whether the next ping is free: it is the first, or follows a response, which clients ping to measure the bandwidth. */
+    private volatile boolean isExcused = true;
+
+    // Guarded by this.
+    private long lastPingNanos;
+    private int strikes;
+
+    PingStrikes(Duration minTime) {
+        this.minTime = minTime;
+    }
+
+    /** Notes that headers or data were sent to the client. */
+    void responded() {
+        isExcused = true;
+    }
+
+    /** Notes a ping of the client, and returns whether it is one too many. */
+    synchronized boolean isTooMany(long nowNanos, boolean hasOpenCalls) {
+        if (isExcused) {
+            isExcused = false;
+            strikes = 0;
+        } else if (nowNanos - lastPingNanos < (hasOpenCalls ? minTime : MIN_IDLE_TIME).toNanos()) {
+            strikes++;
+        }
+        lastPingNanos = nowNanos;
+        return strikes > MAX_STRIKES;
+    }
+}

@@ -1,10 +1,13 @@
 package io.e3fx.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.e3fx.node.machine.AppliedCodec;
 import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.Heap;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.v3.V3Lease;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -53,6 +56,19 @@ class RecordedFormatTest {
     void savedFileBootstrapsACluster() throws Exception {
         try (StartedNode node = StartedNode.alone(folder, "--initial-snapshot=" + RECORDED.resolve("saved.snap"))) {
             assertWhole(node);
+        }
+    }
+
+    @Test
+    void savedFileOfFormatThreeKeepsItsLeaseCheckpoint() throws Exception {
+        try (InputStream in =
+                Files.newInputStream(RECORDED.resolveSibling("format-3").resolve("saved.snap"))) {
+            State state = AppliedCodec.read(in, Heap.ofThisProcess()).state();
+
+            assertThat(state.format()).isEqualTo(DataFormat.THREE);
+            assertThat(state.v3().leases().byId().values())
+                    .extracting(V3Lease::ttlSeconds, V3Lease::checkpointSeconds)
+                    .containsExactly(tuple(3600L, 3578L));
         }
     }
 

@@ -36,7 +36,11 @@ final class InjectedFaultsTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new RaftCluster(folder, 3, 1_000_000);
+        start(new RaftCluster(folder, 3, 1_000_000));
+    }
+
+    private void start(RaftCluster unstarted) throws Exception {
+        cluster = unstarted;
         for (MemberId id : cluster.ids()) {
             cluster.faults.put(id, new Faults(System::nanoTime));
         }
@@ -127,6 +131,10 @@ final class InjectedFaultsTest {
     /** Else what the leader sends would queue up: heartbeats come more often than every 100 ms. */
     @Test
     void delaysDoNotAddUp() throws Exception {
+        cluster.close();
+        RaftCluster stable = new RaftCluster(folder.resolve("stable"), 3, 1_000_000);
+        stable.election = RaftCluster.KEEPS_FIRST_LEADER;
+        start(stable);
         MemberId follower = cluster.follower();
         begin(follower, new Fault(Optional.empty(), BOTH, new Effect.Delay(Duration.ofMillis(100))));
         long before = cluster.set(follower, "/n", "0").applied().raftIndex();

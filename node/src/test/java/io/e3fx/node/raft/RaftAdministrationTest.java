@@ -77,6 +77,8 @@ class RaftAdministrationTest {
     @Test
     void whoIsNoVoterOrDownIsRefusedAndTheLeaderStays() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            // A member counts as down after one election timeout, so the test waits that long.
+            cluster.election = Duration.ofSeconds(5);
             cluster.startAll();
             MemberId leader = cluster.leader();
             awaitCaughtUp(cluster);
@@ -88,7 +90,7 @@ class RaftAdministrationTest {
                     .orElseThrow();
             RaftCluster.await(
                     "the leader misses " + down,
-                    () -> follower(cluster, leader, down).sinceAnswer().toMillis() > 400);
+                    () -> follower(cluster, leader, down).sinceAnswer().compareTo(cluster.election) > 0);
             for (MemberId asked : List.of(leader, other)) {
                 assertRefused(cluster, asked, down, "does not answer the leader");
                 assertRefused(cluster, asked, new MemberId(7), "there is no such voter: 7");
@@ -160,6 +162,7 @@ class RaftAdministrationTest {
     @Test
     void theLeaderKnowsItsFollowersAndTheyKnowNone() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
             cluster.startAll();
             cluster.awaitNewestFormat();
             MemberId leader = cluster.leader();

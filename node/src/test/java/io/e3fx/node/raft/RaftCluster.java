@@ -68,6 +68,10 @@ import org.apache.ratis.util.ProtoUtils;
 /** Several members in this process, with real peer ports and real files. */
 public final class RaftCluster implements AutoCloseable {
     public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** The election timeout for a test that needs one leader throughout. With the default, a pause of the JVM deposes it. */
+    static final Duration KEEPS_FIRST_LEADER = Duration.ofMinutes(2);
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Small files of the log, so that a snapshot really takes the place of some. */

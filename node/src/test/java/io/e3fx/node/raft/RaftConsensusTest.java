@@ -89,7 +89,7 @@ class RaftConsensusTest {
     void aFollowerIsToldOfACommitWithoutWaitingForAHeartbeat() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.heartbeat = Duration.ofSeconds(5);
-            cluster.election = Duration.ofMinutes(2);
+            cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
             cluster.startAll();
             MemberId follower = cluster.follower();
             Instant begin = Instant.now();

@@ -27,7 +27,7 @@ class ShutdownTransferTest {
     @BeforeEach
     void start() throws Exception {
         cluster = new RaftCluster(folder, 3, 1_000_000);
-        cluster.election = Duration.ofMinutes(2);
+        cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
         // The member with the lowest ID campaigns at once, so it starts last.
         for (MemberId id : cluster.ids().reversed()) {
             cluster.start(id);

@@ -27,6 +27,7 @@ public final class PeerLink implements AutoCloseable {
     private final String name;
     private final Dialer dialer;
     private final Supplier<Optional<Effect>> faults;
+    private final Timeouts timeouts = new Timeouts();
 
     // All guarded by this.
     private final Map<Long, CompletableFuture<byte[]>> open = new HashMap<>();
@@ -94,7 +95,7 @@ public final class PeerLink implements AutoCloseable {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         long call = begin((byte) kind, content, answer);
         var _ = answer.whenComplete((_, _) -> forget(call));
-        return answer.orTimeout(most.toNanos(), TimeUnit.NANOSECONDS);
+        return timeouts.limit(answer, most);
     }
 
     private long begin(byte kind, byte[] content, CompletableFuture<byte[]> answer) {

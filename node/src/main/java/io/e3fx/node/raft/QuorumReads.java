@@ -4,6 +4,7 @@ import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.NotCommittedException;
+import io.e3fx.node.peer.Timeouts;
 import io.e3fx.node.raft.members.KnownMembers;
 import io.e3fx.node.raft.members.RatisControl;
 import io.e3fx.node.raft.peer.PeerCallHandler;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,10 +28,14 @@ import org.slf4j.LoggerFactory;
 final class QuorumReads implements LeaderProof.Peers {
     private static final Logger log = LoggerFactory.getLogger(QuorumReads.class);
 
+    /** After this time the leader asks the voters that it left out, too. */
+    private static final Duration SLOW = Duration.ofMillis(5);
+
     private final RaftSettings.Self self;
     private final Parts parts;
     private final Duration quick;
     private final LeaderProof proof;
+    private final Timeouts timeouts = new Timeouts();
     private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
 
     /**
@@ -81,11 +85,9 @@ final class QuorumReads implements LeaderProof.Peers {
 
     private CompletableFuture<Applied> byLeadersIndex() {
         long end = System.nanoTime() + quick.toNanos();
-        return leadersIndex()
-                .orTimeout(quick.toNanos(), TimeUnit.NANOSECONDS)
-                .thenCompose(index -> parts.machine()
-                        .appliedUpTo(index)
-                        .orTimeout(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
+        return timeouts.limit(leadersIndex(), quick)
+                .thenCompose(index ->
+                        timeouts.limit(parts.machine().appliedUpTo(index), Duration.ofNanos(end - System.nanoTime())));
     }
 
     private CompletableFuture<Long> leadersIndex() {
@@ -123,6 +125,11 @@ final class QuorumReads implements LeaderProof.Peers {
                 .computeIfAbsent(
                         voter, _ -> new SharedCall<>(() -> parts.links().term(voter, introduction(voter), quick)))
                 .ask();
+    }
+
+    @Override
+    public void ifSlow(CompletableFuture<?> proof, Runnable action) {
+        timeouts.ifIncomplete(proof, SLOW, action);
     }
 
     @Override

@@ -26,6 +26,23 @@ class LeaderProofTest {
 
     private final Map<MemberId, CompletableFuture<Term>> asked = new HashMap<>();
     private VoterConfiguration voters = leading(Set.of(A, B, C), Set.of());
+    private Runnable whenSlow = () -> {};
+    private final LeaderProof leader = new LeaderProof(A, () -> voters, new LeaderProof.Peers() {
+        @Override
+        public CompletableFuture<Term> term(MemberId voter) {
+            return asked.computeIfAbsent(voter, _ -> new CompletableFuture<>());
+        }
+
+        @Override
+        public boolean isOf(MemberId voter, Term answer) {
+            return answer.member().equals(voter) && answer.data().equals(DATA);
+        }
+
+        @Override
+        public void ifSlow(CompletableFuture<?> proof, Runnable action) {
+            whenSlow = action;
+        }
+    });
 
     @Test
     void aMajorityInNoLaterTermProvesIt() {
@@ -150,19 +167,60 @@ class LeaderProofTest {
         assertThat(asked).isEmpty();
     }
 
-    private CompletableFuture<Void> confirm() {
-        return new LeaderProof(A, () -> voters, new LeaderProof.Peers() {
-                    @Override
-                    public CompletableFuture<Term> term(MemberId voter) {
-                        return asked.computeIfAbsent(voter, _ -> new CompletableFuture<>());
-                    }
+    @Test
+    void theNextProofAsksOnlyTheLastMajority() {
+        CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
+        assertThat(asked).containsOnlyKeys(C);
+        assertThat(proof).isNotDone();
 
-                    @Override
-                    public boolean isOf(MemberId voter, Term answer) {
-                        return answer.member().equals(voter) && answer.data().equals(DATA);
-                    }
-                })
-                .confirm(TERM);
+        answer(C, TERM);
+
+        assertThat(proof).isCompleted();
+    }
+
+    @Test
+    void theOthersAreAskedWhenTheLastMajorityDisagrees() {
+        CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
+
+        answer(C, TERM + 1);
+        answer(B, TERM + 1);
+
+        assertUncertain(proof);
+    }
+
+    @Test
+    void aVoterThatIsSlowIsReplaced() {
+        CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
+
+        whenSlow.run();
+        answer(B, TERM);
+
+        assertThat(proof).isCompleted();
+        asked.clear();
+        assertThat(confirm()).isNotDone();
+        assertThat(asked).containsOnlyKeys(B);
+    }
+
+    @Test
+    void allAreAskedWhenTheLastMajorityIsNoneAnyMore() {
+        var _ = confirm();
+        answer(C, TERM);
+        asked.clear();
+        voters = leading(Set.of(A, B, D), Set.of());
+
+        assertThat(confirm()).isNotDone();
+        assertThat(asked).containsOnlyKeys(B, D);
+    }
+
+    private CompletableFuture<Void> confirmAfterAMajorityWith(MemberId voter) {
+        var _ = confirm();
+        answer(voter, TERM);
+        asked.clear();
+        return confirm();
+    }
+
+    private CompletableFuture<Void> confirm() {
+        return leader.confirm(TERM);
     }
 
     private void answer(MemberId voter, long term) {

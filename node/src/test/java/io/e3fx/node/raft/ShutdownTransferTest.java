@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Leadership;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;

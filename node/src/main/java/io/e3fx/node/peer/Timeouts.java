@@ -1,0 +1,73 @@
+package io.e3fx.node.peer;
+
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Timeouts for futures that nearly always complete in time, checked together every 10 ms while there are any. {@link
+ * CompletableFuture#orTimeout} wakes a thread to set each one and again to cancel it, which costs as much as a call on loopback.
+ * Thread-safe.
+ */
+public final class Timeouts {
+    /** Runs on the JDK's timer thread, as the actions of {@code orTimeout} do. */
+    private static final Executor NEXT_CHECK =
+            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final Executor nextCheck;
+    private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    private record Entry(CompletableFuture<?> future, long endNanos, Runnable action) {}
+
+    public Timeouts() {
+        this(NEXT_CHECK);
+    }
+
+    Timeouts(Executor nextCheck) {
+        this.nextCheck = nextCheck;
+    }
+
+    /** Fails {@code future} with a {@link TimeoutException} unless it completes in time; returns it. */
+    public <T> CompletableFuture<T> limit(CompletableFuture<T> future, Duration timeout) {
+        ifIncomplete(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
+        return future;
+    }
+
+    /** Runs {@code action}, which must not block, unless {@code future} completes in time. */
+    public void ifIncomplete(CompletableFuture<?> future, Duration timeout, Runnable action) {
+        if (!future.isDone()) {
+            entries.add(new Entry(future, System.nanoTime() + timeout.toNanos(), action));
+            schedule();
+        }
+    }
+
+    private void schedule() {
+        if (!entries.isEmpty() && isScheduled.compareAndSet(false, true)) {
+            nextCheck.execute(this::check);
+        }
+    }
+
+    private void check() {
+        long now = System.nanoTime();
+        try {
+            for (var all = entries.iterator(); all.hasNext(); ) {
+                Entry entry = all.next();
+                if (entry.future.isDone()) {
+                    all.remove();
+                } else if (now - entry.endNanos >= 0) {
+                    all.remove();
+                    entry.action.run();
+                }
+            }
+        } finally {
+            isScheduled.set(false);
+            schedule();
+        }
+    }
+}

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 public final class ApiServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    /** For each listener one thread accepts and one selects. */
-    private static final int THREADS_PER_LISTENER = 2;
+    /** For each listener one thread accepts. The selectors also parse requests and respond to small ones. */
+    private static final int THREADS_PER_LISTENER = 1 + ClientConnector.SELECTORS;
 
     /** Threads beside those: for the hand-overs and long answers. */
     private static final int OTHER_THREADS = 8;
@@ -41,7 +41,10 @@ public final class ApiServer implements AutoCloseable {
         int listeners = settings.listeners().size();
         QueuedThreadPool pool = new QueuedThreadPool(THREADS_PER_LISTENER * listeners + OTHER_THREADS);
         pool.setName("http");
+        // No handler blocks, so the thread that reads a request handles it; by default Jetty hands each one off.
+        pool.setReservedThreads(0);
         server = new Server(pool);
+        server.setDynamic(false);
         Resources resources = new Resources(
                 pool,
                 new SerialExecutor(pool),

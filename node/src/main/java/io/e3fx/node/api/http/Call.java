@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http;
 
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** One call of a client, as the method that is called sees it. Thread-safe. */
 public interface Call {
@@ -17,6 +18,9 @@ public interface Call {
      * etcd.
      */
     Optional<String> certifiedUser();
+
+    /** For work that grows with the data. A method is called on a thread that many clients share. */
+    Executor pool();
 
     /** Says that the stream's {@link AnswerStream#next()} has more to tell. On any thread, the apply thread too. */
     void wakeUp();

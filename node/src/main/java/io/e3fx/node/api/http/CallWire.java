@@ -27,6 +27,11 @@ interface CallWire<Q, R> {
     /** Sends small responses in one write. */
     void write(List<R> messages, Callback callback);
 
+    /** Like {@link #write} followed by {@link #end}. */
+    default void writeAndEnd(List<R> messages, CallStatus status, Callback callback) {
+        write(messages, Callback.from(callback.getInvocationType(), () -> end(status, callback), callback::failed));
+    }
+
     /** Prepares responses of any size, which the caller then writes to {@link #sink}. May take long. */
     LazyBytes encode(List<R> messages);
 

@@ -28,6 +28,9 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
     /** How many connections may wait to be accepted, as many as etcd's: a burst of watchers is not turned away. */
     static final int WAITING_CONNECTIONS = 4096;
 
+    /** Up to half of the CPUs serve clients; Raft and the other members of a local cluster need the rest. */
+    static final int SELECTORS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+
     private final SocketAddress address;
     private final Optional<ServerTls> tls;
 
@@ -38,7 +41,7 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
      */
     ClientConnector(
             Server server, ApiSettings.Listener listener, HttpConfiguration configuration, Optional<RpcLimits> http2) {
-        super(server, 1, 1, protocols(listener, configuration, http2));
+        super(server, 1, SELECTORS, protocols(listener, configuration, http2));
         this.address = listener.address();
         this.tls = listener.tls();
         if (address instanceof InetSocketAddress inet) {

@@ -5,18 +5,47 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /** A client's connection without TLS, or below it. Thread-safe. */
 final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNotice {
     private final DisconnectWatch disconnectWatch;
+    private final HeldWrites writes = new HeldWrites(buffers -> super.flush(buffers));
+    private volatile boolean isDrained;
 
     ClientEndPoint(
             SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
         super(channel, selector, key, scheduler);
-        disconnectWatch = new DisconnectWatch(this, buffer -> super.fill(buffer), executor);
+        disconnectWatch = new DisconnectWatch(this, this::read, executor);
+    }
+
+    /** The writes of the socket below {@code endPoint}, which may be that of TLS. */
+    static HeldWrites writesBelow(EndPoint endPoint) {
+        return endPoint instanceof EndPoint.Wrapper tls
+                ? writesBelow(tls.unwrap())
+                : ((ClientEndPoint) endPoint).writes;
+    }
+
+    @Override
+    public boolean flush(ByteBuffer... buffers) throws IOException {
+        return writes.flush(buffers);
+    }
+
+    @Override
+    protected void doShutdownOutput() {
+        var _ = writes.drain();
+        super.doShutdownOutput();
+    }
+
+    @Override
+    public void doClose() {
+        var _ = writes.drain();
+        super.doClose();
     }
 
     @Override
@@ -32,6 +61,17 @@ final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNo
     @Override
     public int fill(ByteBuffer buffer) throws IOException {
         return disconnectWatch.fill(buffer);
+    }
+
+    /** Jetty reads until nothing comes. After a short read that is one more system call, and the selector reports new bytes anyway. */
+    private int read(ByteBuffer buffer) throws IOException {
+        if (isDrained) {
+            isDrained = false;
+            return 0;
+        }
+        int bytes = super.fill(buffer);
+        isDrained = bytes > 0 && BufferUtil.space(buffer) > 0 && getConnection() instanceof HTTP2Connection;
+        return bytes;
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.http2.frames.PingFrame;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -75,6 +77,22 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     public void write(List<R> messages, Callback callback) {
         begin();
         response.write(false, GrpcWriter.frames(messages), callback);
+    }
+
+    /** Headers, messages and trailers go to the socket in one write, if flow control lets them out at once. */
+    @Override
+    public void writeAndEnd(List<R> messages, CallStatus status, Callback callback) {
+        var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
+        HeldWrites writes = ClientEndPoint.writesBelow(connection.getEndPoint());
+        writes.hold();
+        try {
+            CallWire.super.writeAndEnd(messages, status, callback);
+        } finally {
+            if (!writes.release()) {
+                // The socket is full. Any frame makes Jetty wait for it and write again, and the rest goes out first.
+                connection.getSession().ping(new PingFrame(false), Callback.NOOP);
+            }
+        }
     }
 
     @Override

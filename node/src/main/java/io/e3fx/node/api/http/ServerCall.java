@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.io.EofException;
@@ -106,6 +107,11 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     }
 
     @Override
+    public Executor pool() {
+        return resources.pool();
+    }
+
+    @Override
     public void wakeUp() {
         if (Thread.currentThread().equals(turn)) {
             iterate(); // only notes that there is more to do
@@ -194,7 +200,13 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         int pieceBytes = Math.max(reservedBytes, MIN_PIECE_BYTES);
         if (answersBytes <= pieceBytes) {
             open.sending((int) answersBytes);
-            wire.write(answers, this);
+            CallStatus status = outcome;
+            if (status == null) {
+                wire.write(answers, this);
+            } else {
+                noteEnd(status);
+                wire.writeAndEnd(answers, status, this);
+            }
             return;
         }
         List<R> messages = List.copyOf(answers);
@@ -259,13 +271,17 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     }
 
     private Action end(CallStatus status) {
+        noteEnd(status);
+        wire.end(status, this);
+        return Action.SCHEDULED;
+    }
+
+    private void noteEnd(CallStatus status) {
         ended = true;
         BidiStream<Q, R> open = conversation;
         if (open != null) {
             open.endsWith(status);
         }
-        wire.end(status, this);
-        return Action.SCHEDULED;
     }
 
     @Override

@@ -12,16 +12,21 @@ import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Permission;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
-/** A client's stream of renewals: one request is answered after the other. */
-final class KeepAlive
-        implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>, Responder<LeaseKeepAliveResponse> {
+/**
+ * A client's stream of renewals. Those that arrive together share one proof of leadership and one write; responses keep the
+ * order of the requests.
+ */
+final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
+    /** Further requests wait in HTTP/2's flow control. */
+    static final int MAX_PENDING = 256;
+
     private final ServiceContext context;
     private final LeaseTimes times;
     private final Call call;
-    private volatile @Nullable Next<LeaseKeepAliveResponse> answer;
-    private boolean isAsked;
+    private final Deque<Renewal> pending = new ArrayDeque<>();
     private boolean heardAll;
 
     KeepAlive(ServiceContext context, LeaseTimes times, Call call) {
@@ -32,27 +37,28 @@ final class KeepAlive
 
     @Override
     public boolean takesRequests() {
-        return !isAsked;
+        return pending.size() < MAX_PENDING;
     }
 
     @Override
     public void receive(LeaseKeepAliveRequest request) {
-        isAsked = true;
+        Renewal renewal = new Renewal();
+        pending.add(renewal);
         RequiredPermission required = new RequiredPermission.KeysOf(V3Permission.Type.WRITE, request.getID());
         ServiceContext.whenDone(
-                this,
+                renewal,
                 context.refusal(call, required),
-                refusal -> refusal.ifPresentOrElse(this::refuse, () -> renew(request)));
+                refusal -> refusal.ifPresentOrElse(renewal::refuse, () -> renew(request, renewal)));
     }
 
-    private void renew(LeaseKeepAliveRequest request) {
+    private void renew(LeaseKeepAliveRequest request, Renewal renewal) {
         // The state from before the renewal, as in etcd.
         Applied before = context.member().consensus().applied();
         ResponseHeader header = context.header(before, before.state().v3().revision());
         context.whenReady(
-                this,
+                renewal,
                 () -> times.renew(request.getID()),
-                ttl -> send(LeaseKeepAliveResponse.newBuilder()
+                ttl -> renewal.send(LeaseKeepAliveResponse.newBuilder()
                         .setHeader(header)
                         .setID(request.getID())
                         .setTTL(ttl.map(Duration::toSeconds).orElse(0L))
@@ -65,28 +71,31 @@ final class KeepAlive
     }
 
     @Override
-    public void send(LeaseKeepAliveResponse message) {
-        give(new Next.Answer<>(message));
-    }
-
-    @Override
-    public void refuse(CallStatus status) {
-        give(new Next.End<>(status));
-    }
-
-    private void give(Next<LeaseKeepAliveResponse> next) {
-        answer = next;
-        call.wakeUp();
-    }
-
-    @Override
     public Next<LeaseKeepAliveResponse> next() {
-        Next<LeaseKeepAliveResponse> ready = answer;
-        if (ready != null) {
-            answer = null;
-            isAsked = false;
-            return ready;
+        Renewal oldest = pending.peek();
+        if (oldest == null) {
+            return heardAll ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
         }
-        return heardAll ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
+        Next<LeaseKeepAliveResponse> result = oldest.result;
+        if (!(result instanceof Next.Nothing)) {
+            pending.remove();
+        }
+        return result;
+    }
+
+    private final class Renewal implements Responder<LeaseKeepAliveResponse> {
+        private volatile Next<LeaseKeepAliveResponse> result = new Next.Nothing<>();
+
+        @Override
+        public void send(LeaseKeepAliveResponse message) {
+            result = new Next.Answer<>(message);
+            call.wakeUp();
+        }
+
+        @Override
+        public void refuse(CallStatus status) {
+            result = new Next.End<>(status);
+            call.wakeUp();
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
 import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.RequestCheck;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Outcome;
@@ -21,6 +22,8 @@ import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** etcd's service KV: reading and writing keys, transactions, compaction. */
@@ -84,14 +87,19 @@ final class KvService {
         if (!isWellFormed(request, responder)) {
             return;
         }
+        Consumer<Applied> reader = applied -> {
+            switch (applied.state().v3().range(request)) {
+                case V3Outcome.Answered<V3Response.Range>(var found) ->
+                    responder.send(KvMessages.range(found, context.header(applied, found.revision())));
+                case V3Outcome.Refused<V3Response.Range>(var refusal) -> responder.refuse(Statuses.of(refusal));
+            }
+        };
         context.read(
-                call, consistency(message.getSerializable()), RequiredPermission.of(request), responder, applied -> {
-                    switch (applied.state().v3().range(request)) {
-                        case V3Outcome.Answered<V3Response.Range>(var found) ->
-                            responder.send(KvMessages.range(found, context.header(applied, found.revision())));
-                        case V3Outcome.Refused<V3Response.Range>(var refusal) -> responder.refuse(Statuses.of(refusal));
-                    }
-                });
+                call,
+                consistency(message.getSerializable()),
+                RequiredPermission.of(request),
+                responder,
+                message.getRangeEnd().isEmpty() ? reader : onPool(call, responder, reader));
     }
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
@@ -115,13 +123,19 @@ final class KvService {
     /** Bypasses the Raft log, as in etcd. */
     private void readOnlyTxn(
             Call call, V3Request.Txn request, ServiceContext.Consistency consistency, Responder<Message> responder) {
-        context.read(call, consistency, RequiredPermission.of(request), responder, applied -> {
+        context.read(call, consistency, RequiredPermission.of(request), responder, onPool(call, responder, applied -> {
             switch (applied.state().v3().apply(request).outcome()) {
                 case V3Outcome.Answered<V3Response.Txn>(var result) ->
                     responder.send(KvMessages.txn(result, context.header(applied, result.revision())));
                 case V3Outcome.Refused<V3Response.Txn>(var refusal) -> responder.refuse(Statuses.of(refusal));
             }
-        });
+        }));
+    }
+
+    /** A scan may count, filter or sort a million keys, which must not delay other clients or the apply thread. */
+    private static Consumer<Applied> onPool(Call call, Responder<?> responder, Consumer<Applied> scan) {
+        return applied -> ServiceContext.whenDone(
+                responder, CompletableFuture.runAsync(() -> scan.accept(applied), call.pool()), _ -> {});
     }
 
     private static ServiceContext.Consistency consistency(boolean isSerializable) {

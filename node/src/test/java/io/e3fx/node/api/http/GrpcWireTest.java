@@ -143,6 +143,70 @@ class GrpcWireTest {
     /** A client that is reset while it sends reports a cancellation instead of the status. */
     @Test
     void streamOfAnOversizedRequestIsNotReset() throws Exception {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            var in = new DataInputStream(socket.getInputStream());
+            OutputStream out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+            out.write(frame(FrameType.SETTINGS, 0, 0, new byte[0]));
+            out.write(frame(FrameType.HEADERS, Flags.END_HEADERS, 1, unaryHeaders()));
+            out.write(frame(FrameType.DATA, 0, 1, new byte[] {0, 1, 0, 0, 0}));
+            framesUntil(in, FrameType.HEADERS);
+
+            out.write(frame(FrameType.DATA, 0, 1, new byte[16_000]));
+            out.write(frame(FrameType.PING, 0, 0, new byte[8]));
+
+            assertThat(framesUntil(in, FrameType.PING)).doesNotContain(FrameType.RST_STREAM);
+        }
+    }
+
+    @Test
+    void trailersWaitForAMessageThatFlowControlHoldsBack() throws Exception {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            var in = new DataInputStream(socket.getInputStream());
+            OutputStream out = socket.getOutputStream();
+            byte[] windowOfTenBytes = {0, 4, 0, 0, 0, 10};
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+            out.write(frame(FrameType.SETTINGS, 0, 0, windowOfTenBytes));
+            sendUnary(out, 1, 100);
+            framesUntil(in, FrameType.DATA);
+            out.write(frame(FrameType.PING, 0, 0, new byte[8]));
+            assertThat(framesUntil(in, FrameType.PING)).doesNotContain(FrameType.HEADERS);
+
+            out.write(frame(FrameType.WINDOW_UPDATE, 0, 1, new byte[] {0, 0, 4, 0}));
+
+            assertThat(framesUntil(in, FrameType.HEADERS)).contains(FrameType.DATA);
+        }
+    }
+
+    /** The responses are more than the sockets hold. */
+    @Test
+    void everyResponseReachesAClientThatReadsLate() throws Exception {
+        int calls = 4_000;
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            OutputStream out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+            out.write(frame(FrameType.SETTINGS, 0, 0, new byte[0]));
+            out.write(frame(FrameType.WINDOW_UPDATE, 0, 0, new byte[] {16, 0, 0, 0}));
+            for (int call = 0; call < calls; call++) {
+                sendUnary(out, 2 * call + 1, 1_900);
+            }
+
+            List<FrameType> frames = new ArrayList<>();
+            for (int headers = 0; headers < 2 * calls; headers++) {
+                frames.addAll(framesUntil(in, FrameType.HEADERS));
+            }
+            assertThat(frames).filteredOn(FrameType.DATA::equals).hasSize(calls);
+        }
+    }
+
+    private static void sendUnary(OutputStream out, int stream, int responseBytes) throws IOException {
+        byte[] message = GrpcWriter.frames(List.of(request("a", responseBytes))).array();
+        out.write(frame(FrameType.HEADERS, Flags.END_HEADERS, stream, unaryHeaders()));
+        out.write(frame(FrameType.DATA, Flags.END_STREAM, stream, message));
+    }
+
+    private static byte[] unaryHeaders() {
         var headers = new ByteArrayOutputStream();
         for (String field : List.of(
                 ":method=POST",
@@ -156,20 +220,7 @@ class GrpcWireTest {
                 headers.writeBytes(text.getBytes(UTF_8));
             }
         }
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            var in = new DataInputStream(socket.getInputStream());
-            OutputStream out = socket.getOutputStream();
-            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
-            out.write(frame(FrameType.SETTINGS, 0, 0, new byte[0]));
-            out.write(frame(FrameType.HEADERS, Flags.END_HEADERS, 1, headers.toByteArray()));
-            out.write(frame(FrameType.DATA, 0, 1, new byte[] {0, 1, 0, 0, 0}));
-            framesUntil(in, FrameType.HEADERS);
-
-            out.write(frame(FrameType.DATA, 0, 1, new byte[16_000]));
-            out.write(frame(FrameType.PING, 0, 0, new byte[8]));
-
-            assertThat(framesUntil(in, FrameType.PING)).doesNotContain(FrameType.RST_STREAM);
-        }
+        return headers.toByteArray();
     }
 
     private static byte[] frame(FrameType type, int flags, int stream, byte[] payload) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,11 @@ class CallersTest {
         @Override
         public Optional<String> metadata(String name) {
             return name.equals("token") ? token : Optional.empty();
+        }
+
+        @Override
+        public Executor pool() {
+            return Runnable::run;
         }
 
         @Override

@@ -76,6 +76,28 @@ class LeaseWireTest {
     }
 
     @Test
+    void aBurstOfRenewalsIsAnsweredInOrder() throws Exception {
+        int renewals = 3 * KeepAlive.MAX_PENDING;
+        var _ = grant(7, 60);
+        var stream = server.call(
+                SERVICE + "KeepAlive",
+                MethodType.BIDI_STREAMING,
+                LeaseKeepAliveRequest.newBuilder().setID(1).build(),
+                LeaseKeepAliveResponse.getDefaultInstance());
+        for (int id = 2; id <= renewals; id++) {
+            stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+        }
+        stream.sentAll();
+
+        for (int id = 1; id <= renewals; id++) {
+            LeaseKeepAliveResponse response = stream.next();
+            assertThat(response.getID()).isEqualTo(id);
+            assertThat(response.getTTL()).isEqualTo(id == 7 ? 60 : 0);
+        }
+        assertThat(stream.end().getCode()).isEqualTo(Status.Code.OK);
+    }
+
+    @Test
     void leaseTellsItsTimeAndItsKeys() throws Exception {
         var _ = grant(7, 60);
         server.apply(new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, 7, Set.of()));

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /** The methods of a member that keeps all in memory, called without a server. */
@@ -119,6 +120,11 @@ final class ServedMethods {
         @Override
         public Optional<String> certifiedUser() {
             return user;
+        }
+
+        @Override
+        public Executor pool() {
+            return Runnable::run;
         }
 
         @Override

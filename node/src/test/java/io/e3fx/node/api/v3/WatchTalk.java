@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /** A stream of watchers without a client: the test takes its turns. */
@@ -49,6 +50,11 @@ final class WatchTalk implements Call {
     @Override
     public Optional<String> certifiedUser() {
         return user;
+    }
+
+    @Override
+    public Executor pool() {
+        return Runnable::run;
     }
 
     @Override

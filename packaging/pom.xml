@@ -35,7 +35,7 @@
             <configuration>
               <outputDirectory>${layout}/node</outputDirectory>
               <overwrite>true</overwrite>
-              <resources><resource><directory>${project.basedir}/../node/target/lib</directory><includes><include>*.jar</include></includes></resource></resources>
+              <resources><resource><directory>${project.basedir}/../node/target/lib</directory><includes><include>*.jar</include><include>jvm.options</include></includes></resource></resources>
             </configuration>
           </execution>
           <execution>
@@ -115,7 +115,7 @@
                 <goals><goal>copy-resources</goal></goals>
                 <configuration>
                   <outputDirectory>${project.build.directory}/image-content/node</outputDirectory>
-                  <resources><resource><directory>${project.basedir}/../node/target/lib</directory><includes><include>*.jar</include></includes></resource></resources>
+                  <resources><resource><directory>${project.basedir}/../node/target/lib</directory><includes><include>*.jar</include><include>jvm.options</include></includes></resource></resources>
                 </configuration>
               </execution>
               <execution>
@@ -233,6 +233,7 @@
                     <argument>-De3fx.node.lib=${project.build.directory}/image/${image.node}</argument>
                     <argument>-cp</argument><argument>${project.basedir}/../launcher/target/lib/*</argument>
                     <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
+                    <argument>--long</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -61,8 +61,7 @@ start() {
             for cache in "$lib"/node/node-*.aot; do
                 [ -r "$cache" ] && set -- "-XX:AOTCache=$cache" "$@"
             done
-            exec "$java" -XX:+UseG1GC -XX:MaxNewSize=32m -XX:Tier0InvokeNotifyFreqLog=9 -XX:-C1UpdateMethodData -XX:+IgnoreUnrecognizedVMOptions \
-                -XX:SoftRefLRUPolicyMSPerMB=100000 -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "$@"
+            exec "$java" "@$lib/node/jvm.options" "$@"
             ;;
         *)
             exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \

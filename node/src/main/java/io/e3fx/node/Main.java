@@ -28,7 +28,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        StartupTuning.prepare();
         try {
             switch (Invocation.of(List.of(args), System.getenv())) {
                 case Invocation.Help _ -> System.out.print(Usage.help());

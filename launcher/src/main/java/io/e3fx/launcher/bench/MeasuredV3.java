@@ -16,6 +16,8 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -49,7 +51,7 @@ final class MeasuredV3 extends MeasuredCluster {
     /** The first lease ID of this run, so that its leases meet no others. */
     private final long firstLease = ThreadLocalRandom.current().nextLong(1L << 40, 1L << 60);
 
-    private boolean hasLeases;
+    private int leases;
 
     MeasuredV3(Endpoint leader, Optional<Endpoint> follower) {
         super(leader, follower);
@@ -66,16 +68,7 @@ final class MeasuredV3 extends MeasuredCluster {
                 yield reads(load, member, connections);
             }
             case WATCH -> watchers(member, connections);
-            case LEASE -> {
-                ask(GRANT, messages(LEASES, i -> grant(firstLease + i)));
-                hasLeases = true;
-                List<byte[]> renewals = messages(
-                        LEASES,
-                        i -> LeaseKeepAliveRequest.newBuilder()
-                                .setID(firstLease + i)
-                                .build());
-                yield new Generator(renewals, connections, () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
-            }
+            case LEASE -> renewals(member, connections, LEASES);
             case RANGE -> {
                 ask(TXN, messages(KEYS_OF_RANGE / PUTS_OF_TXN, MeasuredV3::manyPuts));
                 RangeRequest read = RangeRequest.newBuilder()
@@ -85,6 +78,30 @@ final class MeasuredV3 extends MeasuredCluster {
                 yield calls(member, RANGE, connections, List.of(read.toByteArray()));
             }
         };
+    }
+
+    /** Grants leases, and prepares to keep them alive. */
+    Generator renewals(Endpoint member, int connections, int count) throws IOException, InterruptedException {
+        ask(GRANT, messages(count, i -> grant(firstLease + i)));
+        leases = count;
+        List<byte[]> renewals = messages(
+                count,
+                i -> LeaseKeepAliveRequest.newBuilder().setID(firstLease + i).build());
+        return new Generator(renewals, connections, () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
+    }
+
+    /** Puts of so many keys through the JSON gateway, on one connection. */
+    static Generator gatewayPuts(Endpoint member, int count) throws IOException {
+        Base64.Encoder base64 = Base64.getEncoder();
+        String value = base64.encodeToString(text(VALUE).toByteArray());
+        List<byte[]> requests = IntStream.range(0, count)
+                .mapToObj(i -> "{\"key\":\"%s\",\"value\":\"%s\"}"
+                        .formatted(base64.encodeToString(key(i).toByteArray()), value))
+                .map(body -> "POST /v3/kv/put HTTP/1.1\r\nHost: " + member.authority() + "\r\nContent-Length: "
+                        + body.length() + "\r\n\r\n" + body)
+                .map(request -> request.getBytes(StandardCharsets.US_ASCII))
+                .toList();
+        return new Generator(requests, 1, () -> new V2Connection(member));
     }
 
     /** Reads of one key; a read with a quorum is answered when the member is in step with the others. */
@@ -111,9 +128,10 @@ final class MeasuredV3 extends MeasuredCluster {
     /** A thousand keys at a time, so that others need not wait long. */
     @Override
     public void clean() throws IOException, InterruptedException {
-        if (hasLeases) {
-            hasLeases = false;
-            ask(REVOKE, messages(LEASES, i -> revocation(firstLease + i)));
+        if (leases > 0) {
+            List<byte[]> revocations = messages(leases, i -> revocation(firstLease + i));
+            leases = 0;
+            ask(REVOKE, revocations);
         }
         ask(
                 DELETE,

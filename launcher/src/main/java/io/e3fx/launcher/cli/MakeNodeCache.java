@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.bench.Training;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.NodeCache;
@@ -7,7 +8,9 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -15,18 +18,25 @@ import java.util.stream.Stream;
  * of its own.
  */
 public final class MakeNodeCache {
+    private static final Training SHORT = new Training(Duration.ofMillis(700));
+    private static final Training LONG = new Training(Duration.ofSeconds(3));
+
     private MakeNodeCache() {}
 
-    /** Creates the cache beside the jars unless it is up to date. Takes no arguments. The exit status is 1 when it could not be made. */
+    /**
+     * Creates the cache beside the jars unless it is up to date. With {@code --long} it trains four times as long, as packages
+     * do. The exit status is 1 when the cache could not be made.
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
-        System.exit(make(Console.ofProcess()));
+        Training training = List.of(args).contains("--long") ? LONG : SHORT;
+        System.exit(make(Console.ofProcess(), training));
     }
 
-    private static int make(Console console) throws IOException, InterruptedException {
+    private static int make(Console console, Training training) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory("e3fx-training");
         try {
             NodeRuntime found = NodeRuntime.find();
-            NodeRuntime runtime = found.cache().isPresent() ? found : NodeCache.make(found, scratch);
+            NodeRuntime runtime = found.cache().isPresent() ? found : NodeCache.make(found, scratch, training::run);
             console.out().println("AOT cache: " + runtime.cache().orElseThrow());
             return ExitCode.OK;
         } catch (ClusterException e) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.Health;
@@ -29,9 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The JVM's cache for nodes (JEP 483, 514): classes that are loaded and linked already. With it a member starts in a third of
- * the time. The JVM (25) ignores a cache of another Java runtime, but does not notice when a jar has changed. So the file's
- * name has a fingerprint of the jars, with their times.
+ * The AOT cache of members: linked classes, and which methods to compile early (docs/decisions/0004). The JVM (25) ignores a
+ * cache of another Java runtime, but does not notice a changed jar, so the file's name has a fingerprint of the jars.
  */
 public final class NodeCache {
     private static final String START = "node-";
@@ -53,14 +52,22 @@ public final class NodeCache {
     private static final int ROUNDS = 20;
 
     /**
-     * The cache holds classes only. With profiles (JEP 515) the JVM compiles all that the training ran often as soon as a
-     * member starts, which takes more of the processor than the start itself.
+     * The cache names the methods that were compiled in training, so compile early. Not with the optimizing compiler: every
+     * member would repeat that work right after its start, when it has the least CPU to spare.
      */
-    private static final List<String> NO_PROFILES = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining");
+    private static final List<String> RECORDING =
+            List.of("-XX:TieredStopAtLevel=3", "-XX:Tier3InvocationThreshold=60", "-XX:Tier3MinInvocationThreshold=30");
+
+    /** The requests that a member is trained with. */
+    @FunctionalInterface
+    public interface Traffic {
+        /** Sends requests to {@code member}, which is {@code leader} or one of its followers. */
+        void send(Endpoint member, Endpoint leader) throws IOException, InterruptedException;
+    }
 
     private final NodeRuntime runtime;
     private final ClusterLayout layout;
-    private final List<Trainee> trainees = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
 
     private NodeCache(NodeRuntime runtime, ClusterLayout layout) {
         this.runtime = runtime;
@@ -68,7 +75,7 @@ public final class NodeCache {
     }
 
     /**
-     * The file of the cache for just these jars and this Java, beside the jars; it may not exist. The fingerprint has their
+     * The file of the cache for just these jars, JVM options and Java, beside the jars; it may not exist. The fingerprint has their
      * sizes and their times in whole seconds, which packages keep and the JVM compares, too.
      *
      * @throws IOException when the jars or the Java's classes cannot be read
@@ -77,6 +84,7 @@ public final class NodeCache {
         MessageDigest digest = sha256();
         digest.update(System.getProperty("java.vm.version").getBytes(UTF_8));
         List<Path> files = new ArrayList<>(jars(nodeLib));
+        files.add(nodeLib.resolve(NodeRuntime.JVM_OPTIONS));
         files.add(javaHome.resolve("lib").resolve("modules"));
         for (Path file : files) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -108,15 +116,15 @@ public final class NodeCache {
     }
 
     /**
-     * Makes the cache: founds three members in a scratch folder, lets them work for a moment, and keeps what one of them has
-     * noted. Takes some ten seconds; blocks.
+     * Makes the cache: starts three members in a scratch folder and records one of them under {@code traffic}. Blocks.
      *
      * @param runtime the jars; their folder must be writable
      * @param scratch an empty folder, left as it is then
      * @return the runtime with the cache
      * @throws ClusterException when it could not be made; members start without one, only slower
      */
-    public static NodeRuntime make(NodeRuntime runtime, Path scratch) throws ClusterException, InterruptedException {
+    public static NodeRuntime make(NodeRuntime runtime, Path scratch, Traffic traffic)
+            throws ClusterException, InterruptedException {
         NodeRuntime without = runtime.withoutCache();
         PortPlan plan = PortPlan.founding(
                 ClusterSpec.of(MEMBERS, BASE_PORT).founding(Optional.empty()).ports(),
@@ -126,16 +134,17 @@ public final class NodeCache {
         NodeCache training = new NodeCache(without, layout);
         try {
             Path file = file(runtime.nodeLib(), runtime.javaHome());
-            training.start();
-            training.work();
-            Path notes = training.first().end();
+            Path output = scratch.resolve("trained" + END);
+            training.start(output);
+            training.train(traffic);
+            training.finish();
             deleteCaches(runtime.nodeLib());
-            Files.move(notes, file);
+            Files.move(output, file);
             return runtime.withCache(file);
         } catch (IOException | EtcdException e) {
             throw new ClusterException("the nodes' cache was not made: " + e.getMessage(), e);
         } finally {
-            training.trainees.forEach(trainee -> trainee.process.destroyForcibly());
+            training.processes.forEach(Process::destroyForcibly);
         }
     }
 
@@ -148,45 +157,41 @@ public final class NodeCache {
         }
     }
 
-    private void start() throws IOException {
+    /** The first member records; the others leave it the CPU that their optimizing compilers would take. */
+    private void start(Path output) throws IOException {
         for (MemberLayout member : layout.members()) {
-            Path notes = member.logFile().resolveSibling(member.name() + END);
             ProcessBuilder builder = NodeCommand.of(runtime, layout, member).process();
             List<String> command = builder.command();
-            int java = command.indexOf(runtime.java().toString());
-            command.add(java + 1, "-XX:AOTCacheOutput=" + notes);
-            command.addAll(java + 1, NO_PROFILES);
-            Process process = builder.redirectErrorStream(true)
+            List<String> options = processes.isEmpty()
+                    ? Stream.concat(Stream.of("-XX:AOTCacheOutput=" + output), RECORDING.stream())
+                            .toList()
+                    : List.of("-XX:TieredStopAtLevel=1");
+            command.addAll(command.indexOf("-jar"), options);
+            processes.add(builder.redirectErrorStream(true)
                     .redirectOutput(member.logFile().toFile())
-                    .start();
-            trainees.add(new Trainee(member, process, notes));
+                    .start());
         }
     }
 
-    /** Lets every member lead and follow, and hand on its clients' writes. */
-    private void work() throws EtcdException, ClusterException, InterruptedException {
-        for (Trainee trainee : trainees) {
-            awaitReady(trainee.member);
+    /** Trains the first member as a follower and as the leader. */
+    private void train(Traffic traffic) throws EtcdException, ClusterException, IOException, InterruptedException {
+        for (MemberLayout member : layout.members()) {
+            awaitReady(member);
         }
-        for (Trainee leader : trainees) {
-            MemberAdmin.of(leader.member).lead();
-            for (Trainee trainee : trainees) {
-                write(trainee.member);
-            }
+        MemberLayout trainee = layout.members().getFirst();
+        for (MemberLayout leader : List.of(layout.members().getLast(), trainee)) {
+            MemberAdmin.of(leader).lead();
+            write(trainee);
+            traffic.send(trainee.endpoint(), leader.endpoint());
         }
     }
 
-    /** The member with the lowest ID: it stands for election first, and all others wait for that when they start. */
-    private Trainee first() throws EtcdException, ClusterException, InterruptedException {
-        try (V2Client client = new V2Client(List.of(trainees.getFirst().member.endpoint()))) {
-            String first = client.members().value().stream()
-                    .min((one, other) -> Long.compareUnsigned(id(one), id(other)))
-                    .map(Member::name)
-                    .orElse("");
-            return trainees.stream()
-                    .filter(trainee -> trainee.member.name().equals(first))
-                    .findAny()
-                    .orElseThrow(() -> new ClusterException("the nodes' cache was not made: no members"));
+    /** Stops the first member by closing its standard input; its JVM writes the cache as it exits. */
+    private void finish() throws IOException, InterruptedException {
+        Process trainee = processes.getFirst();
+        trainee.getOutputStream().close();
+        if (!trainee.waitFor(END_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException("the trained member did not exit");
         }
     }
 
@@ -210,15 +215,11 @@ public final class NodeCache {
         }
     }
 
-    private static long id(Member member) {
-        return Long.parseUnsignedLong(member.id(), 16);
-    }
-
     private void awaitReady(MemberLayout member) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + READY_DEADLINE.toNanos();
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             while (!isHealthy(client)) {
-                if (System.nanoTime() > end || !trainees.stream().allMatch(trainee -> trainee.process.isAlive())) {
+                if (System.nanoTime() > end || !processes.stream().allMatch(Process::isAlive)) {
                     throw new ClusterException("the nodes' cache was not made: "
                             + member.name()
                             + " did not serve, see "
@@ -234,18 +235,6 @@ public final class NodeCache {
             return client.health().value() == Health.HEALTHY;
         } catch (EtcdException e) {
             return false;
-        }
-    }
-
-    /** A member that takes notes: one process and the file that it makes of them when it ends. */
-    private record Trainee(MemberLayout member, Process process, Path notes) {
-        /** Ends the member by the end of its standard input; it writes its notes then. */
-        Path end() throws IOException, InterruptedException {
-            process.getOutputStream().close();
-            if (!process.waitFor(END_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("the member that took notes does not end");
-            }
-            return notes;
         }
     }
 }

@@ -23,33 +23,8 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     private static final String JARS = "node-*.jar";
 
-    private static final List<String> JVM_FLAGS = List.of(
-            // A full collection of a large heap would outlast the election timeout.
-            "-XX:+UseG1GC",
-            // Keep the heap close to what the data needs: several members share the machine.
-            "-Xms32m",
-            "-XX:MaxNewSize=32m",
-            "-XX:MinHeapFreeRatio=20",
-            "-XX:MaxHeapFreeRatio=40",
-            "-XX:GCTimeRatio=4",
-            // Compile a method after 512 calls, not after 128: what runs only while three
-            // members start on a few processors is not worth it.
-            "-XX:Tier0InvokeNotifyFreqLog=9",
-            // The quick compiler's code takes no notes for the optimising one: they halve
-            // its speed for the first 100,000 writes, and a desktop seldom sees more.
-            "-XX:-C1UpdateMethodData",
-            // Another version of Java may not know these two.
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            // Unread responses are softly referenced. By default the JVM also clears them
-            // with memory to spare, when an idle member has not collected for minutes.
-            "-XX:SoftRefLRUPolicyMSPerMB=100000",
-            // A member that is down is better than one that lives on in part.
-            "-XX:+ExitOnOutOfMemoryError",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow");
-
-    /** The cache holds no profiles (see {@link NodeCache}), so no thread needs to look through it for them. */
-    private static final List<String> NO_REPLAY = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
+    /** An argument file of {@code java}, beside the jars. The start scripts use it too. */
+    static final String JVM_OPTIONS = "jvm.options";
 
     /**
      * The runtime of this process, and the node's jars where the system property {@code e3fx.node.lib} says, else in
@@ -106,11 +81,8 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(java().toString());
-        command.addAll(JVM_FLAGS);
-        cache.ifPresent(file -> {
-            command.addAll(NO_REPLAY);
-            command.add("-XX:AOTCache=" + file);
-        });
+        command.add("@" + nodeLib().resolve(JVM_OPTIONS));
+        cache.ifPresent(file -> command.add("-XX:AOTCache=" + file));
         command.addAll(jvmOptions);
         command.add("-jar");
         command.add(nodeJar.toString());

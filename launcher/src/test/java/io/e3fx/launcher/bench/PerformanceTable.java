@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The table of docs/performance.md whose figures are written by {@link TableBenchmark}. Its rows and goals are written by hand: a
- * row's first cell names it, the last one is its goal.
+ * The table of docs/performance.md whose figures are written by {@link TableBenchmark}. Its rows are listed by hand, and
+ * a row's first cell names it.
  */
 final class PerformanceTable {
     private static final Path DOCUMENT = Path.of("..", "docs", "performance.md");

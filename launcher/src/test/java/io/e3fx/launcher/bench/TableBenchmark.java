@@ -9,13 +9,12 @@ import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.StartedMembers;
 import io.e3fx.launcher.cluster.StartedMembers.Program;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,12 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
  * writes its rows of the table in docs/performance.md.
  */
 class TableBenchmark {
-    private static final int ROUNDS = 5;
-    private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofMillis(1200));
-    private static final Duration WARM_UP = Duration.ofSeconds(10);
-    private static final Duration IDLE = Duration.ofMinutes(5);
-    private static final int FAULTS_ROUNDS = 3;
-    private static final int FAULTS_CLIENTS = 6;
+    private static final int ROUNDS = 3;
+    private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofSeconds(2));
+
+    /** For each load. Only the JVM needs it. */
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
+
+    private static final Duration IDLE = Duration.ofMinutes(2);
     private static final int WRITES = 100_000;
 
     @TempDir
@@ -40,6 +40,11 @@ class TableBenchmark {
     @BeforeAll
     static void prepare() throws Exception {
         Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "there is an etcd to compare with");
+        byte[] version =
+                new ProcessBuilder("etcd", "--version").start().getInputStream().readAllBytes();
+        Assumptions.assumeTrue(
+                new String(version, StandardCharsets.UTF_8).startsWith("etcd Version: 3.5."),
+                "the etcd in the PATH is 3.5");
     }
 
     /** Both programs at the same time, each in a folder of its own. */
@@ -49,8 +54,8 @@ class TableBenchmark {
             Pair pair = new Pair(
                     StartedMembers.start(Program.E3FX, folder.resolve(name + "-e3fx")),
                     StartedMembers.start(Program.ETCD, folder.resolve(name + "-etcd")));
-            HttpConnection.awaitWrite(pair.ours.endpoints().getFirst());
-            HttpConnection.awaitWrite(pair.etcd.endpoints().getFirst());
+            awaitAll(pair.ours);
+            awaitAll(pair.etcd);
             return pair;
         }
 
@@ -94,61 +99,53 @@ class TableBenchmark {
                         StartedMembers.start(program, folder.resolve(program + "-new-" + round))) {
                     HttpConnection.awaitWrite(members.endpoints().getFirst());
                     seconds.of(program).add(secondsSince(start));
-                    Endpoint member = members.endpoints().getFirst();
-                    List<byte[]> first = MeasuredV2.puts(member).subList(0, 1000);
-                    try (Generator generator = new Generator(first, 1, () -> new V2Connection(member))) {
+                    awaitAll(members);
+                    Endpoint leader = MeasuredCluster.find(ApiVersion.V3, members.endpoints())
+                            .leader();
+                    try (Generator generator = MeasuredV3.gatewayPuts(leader, 1000)) {
                         (program == Program.E3FX ? ours : etcd).add(generator.askAll());
                     }
                 }
             }
         }
-        seconds.write("three new members to the first write, s", "%.2f");
-        PerformanceTable.write("… the first 1,000 after a start", BenchResult.median(ours), BenchResult.median(etcd));
+        seconds.write("new cluster: start to first write, s", "%.2f");
+        PerformanceTable.write(
+                "new cluster: first 1,000 puts (JSON), 1", BenchResult.median(ours), BenchResult.median(etcd));
     }
 
-    @Test
-    void loadsOfV2() throws Exception {
-        try (Pair pair = Pair.start("v2")) {
-            List<MeasuredCluster> clusters = warm(pair, ApiVersion.V2);
-            measure(clusters, "v2: PUTs one after the other", Load.PUT, 1);
-            measure(clusters, "v2: PUT, 16 connections", Load.PUT, 16);
-            measure(clusters, "v2: PUT, 64", Load.PUT, 64);
-            measure(clusters, "v2: PUT, 256", Load.PUT, 256);
-            measure(clusters, "v2: PUT through a follower, 64", Load.PUT_FOLLOWER, 64);
-            measure(clusters, "v2: GET, 64", Load.GET, 64);
-            measure(clusters, "v2: quorum GET, 64", Load.QUORUM_GET, 64);
-            measure(clusters, "v2: quorum GET at a follower, 64", Load.QUORUM_GET_FOLLOWER, 64);
-        }
-    }
+    private record Row(String name, Load load, int connections) {}
 
     @Test
     void loadsOfV3() throws Exception {
-        try (Pair pair = Pair.start("v3")) {
-            List<MeasuredCluster> clusters = warm(pair, ApiVersion.V3);
-            measure(clusters, "v3: linearizable range, 64", Load.QUORUM_GET, 64);
-            measure(clusters, "v3: put, 64", Load.PUT, 64);
-            measure(clusters, "v3: transaction, 64", Load.TXN, 64);
-            measure(clusters, "v3: events told to 1,000 watchers", Load.WATCH, 10);
-            measure(clusters, "v3: 10,000 leases kept alive", Load.LEASE, 64);
-            measure(clusters, "v3: a range of 100,000 keys", Load.RANGE, 1);
+        measure(
+                ApiVersion.V3,
+                List.of(
+                        new Row("put, 64", Load.PUT, 64),
+                        new Row("put, 1", Load.PUT, 1),
+                        new Row("txn, 64", Load.TXN, 64),
+                        new Row("serializable get, 64", Load.GET, 64),
+                        new Row("linearizable get, 64", Load.QUORUM_GET, 64),
+                        new Row("events to 1,000 watchers", Load.WATCH, 10),
+                        new Row("lease keep-alive, 64", Load.LEASE, 64)));
+    }
+
+    private static void measure(ApiVersion api, List<Row> rows) throws Exception {
+        try (Pair pair = Pair.start(api.name())) {
+            MeasuredCluster ours = MeasuredCluster.find(api, pair.ours.endpoints());
+            MeasuredCluster etcd = MeasuredCluster.find(api, pair.etcd.endpoints());
+            for (Row row : rows) {
+                // Another instance, so that the measurement grants leases of its own.
+                MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints());
+                try (Generator load = warming.prepare(row.load, row.connections)) {
+                    var _ = load.ask(WARM_UP);
+                }
+                warming.clean();
+            }
+            for (Row row : rows) {
+                List<BenchResult> figures = LOAD.measure(List.of(ours, etcd), row.load, row.connections);
+                PerformanceTable.write(row.name, figures.getFirst(), figures.getLast());
+            }
         }
-    }
-
-    /** Compiled code is what a cluster has most of its life. */
-    private static List<MeasuredCluster> warm(Pair pair, ApiVersion api) throws Exception {
-        List<MeasuredCluster> clusters = List.of(
-                MeasuredCluster.find(api, pair.ours.endpoints()), MeasuredCluster.find(api, pair.etcd.endpoints()));
-        Rounds rounds = new Rounds(1, WARM_UP);
-        var _ = rounds.measure(clusters, Load.PUT, 64);
-        var _ = rounds.measure(clusters, Load.QUORUM_GET, 64);
-        var _ = rounds.measure(clusters, Load.PUT, 1);
-        return clusters;
-    }
-
-    private static void measure(List<MeasuredCluster> clusters, String row, Load load, int connections)
-            throws Exception {
-        List<BenchResult> figures = LOAD.measure(clusters, load, connections);
-        PerformanceTable.write(row, figures.getFirst(), figures.getLast());
     }
 
     @Test
@@ -177,8 +174,8 @@ class TableBenchmark {
                 }
             }
         }
-        megabytes.write("memory of a member with 100,000 keys, MB", "%.0f");
-        seconds.write("restart with 100,000 writes in the log until all members serve, s", "%.2f");
+        megabytes.write("member with 100,000 keys: memory, MB", "%.0f");
+        seconds.write("restart with 100,000 keys, s", "%.2f");
     }
 
     private static void awaitAll(StartedMembers members) throws Exception {
@@ -201,6 +198,8 @@ class TableBenchmark {
         try (Pair pair = Pair.start("idle")) {
             List<Long> pids = new ArrayList<>(pair.ours.pids());
             pids.addAll(pair.etcd.pids());
+            // The first minute has the compilation that the start causes.
+            Thread.sleep(Duration.ofMinutes(1));
             List<Duration> before =
                     pids.stream().map(TableBenchmark::processorTime).toList();
             Thread.sleep(IDLE);
@@ -211,86 +210,14 @@ class TableBenchmark {
                 megabytes.of(program).add(ProcessFootprint.ofNative(pids.get(i)).residentBytes() / 1e6);
             }
         }
-        percent.write("a member idle for 5 minutes: % of a processor", "%.1f");
-        megabytes.write("… its memory, MB", "%.0f");
+        percent.write("idle member: % of a CPU", "%.1f");
+        megabytes.write("idle member: memory, MB", "%.0f");
     }
 
     private static Duration processorTime(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow();
-    }
-
-    /** For 40 s: the leader is killed, frozen for a while, then all are killed; twice. Six clients write all the time. */
-    @Test
-    void faults() throws Exception {
-        Both answers = new Both();
-        for (int round = 0; round < FAULTS_ROUNDS; round++) {
-            for (Program program : Program.values()) {
-                try (StartedMembers members =
-                        StartedMembers.start(program, folder.resolve(program + "-faults-" + round))) {
-                    HttpConnection.awaitWrite(members.endpoints().getFirst());
-                    answers.of(program).add((double) answersUnderFaults(members));
-                }
-            }
-        }
-        answers.write("writes answered in 40 s of faults", "%,.0f");
-    }
-
-    private static long answersUnderFaults(StartedMembers members) throws Exception {
-        AtomicLong answers = new AtomicLong();
-        List<Thread> clients = new ArrayList<>();
-        long start = System.nanoTime();
-        for (int i = 0; i < FAULTS_CLIENTS; i++) {
-            int first = i;
-            clients.add(Thread.ofPlatform().start(() -> {
-                for (int turn = first; secondsSince(start) < 40; turn++) {
-                    write(members.endpoints().get(turn % 3), start, answers);
-                }
-            }));
-        }
-        for (int second = 0; second < 40; second += 20) {
-            until(start, second + 2);
-            int killed = leader(members);
-            members.kill(killed);
-            until(start, second + 4);
-            members.startAll();
-            until(start, second + 8);
-            int frozen = leader(members);
-            members.pause(frozen);
-            until(start, second + 12);
-            members.resume(frozen);
-            until(start, second + 15);
-            for (int i = 0; i < 3; i++) {
-                members.kill(i);
-            }
-            members.startAll();
-        }
-        for (Thread client : clients) {
-            client.join();
-        }
-        return answers.get();
-    }
-
-    /** Through one member, until it fails or all is over. */
-    private static void write(Endpoint member, long start, AtomicLong answers) {
-        try (HttpConnection connection = new HttpConnection(member)) {
-            while (secondsSince(start) < 40 && connection.exchange("PUT", "/v2/keys/faults", "value=1") / 100 == 2) {
-                answers.incrementAndGet();
-            }
-        } catch (IOException _) {
-            // The next one is asked.
-        }
-        LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-    }
-
-    private static int leader(StartedMembers members) throws Exception {
-        await("there is a leader", PATIENCE, () -> members.leader().isPresent());
-        return members.leader().orElse(0);
-    }
-
-    private static void until(long start, int second) throws InterruptedException {
-        Thread.sleep(Math.max(0, Math.round(1000 * (second - secondsSince(start)))));
     }
 
     private static double secondsSince(long nanos) {

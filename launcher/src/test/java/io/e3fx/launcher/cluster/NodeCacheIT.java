@@ -3,11 +3,13 @@ package io.e3fx.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.bench.Training;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,7 @@ final class NodeCacheIT {
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
         Path outdated = Files.createFile(runtime.nodeLib().resolve("node-0123456789abcdef.aot"));
 
-        NodeRuntime cached = NodeCache.make(runtime, scratch);
+        NodeRuntime cached = NodeCache.make(runtime, scratch, new Training(Duration.ofMillis(50))::run);
 
         Path file = cached.cache().orElseThrow();
         assertThat(file)
@@ -53,10 +55,11 @@ final class NodeCacheIT {
     @Test
     void jarsThatDoNotRunMakeNoCache() throws Exception {
         Path jar = Files.createFile(folder.resolve("node-1.jar"));
+        Files.createFile(folder.resolve(NodeRuntime.JVM_OPTIONS));
         NodeRuntime broken = new NodeRuntime(NodeRuntime.find().javaHome(), jar, Optional.empty());
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
 
-        assertThatThrownBy(() -> NodeCache.make(broken, scratch))
+        assertThatThrownBy(() -> NodeCache.make(broken, scratch, (_, _) -> {}))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageStartingWith("the nodes' cache was not made: ");
         assertThat(folder).isDirectoryNotContaining("glob:**.aot");
@@ -67,7 +70,7 @@ final class NodeCacheIT {
         Path lib = Files.createDirectory(folder.resolve("lib with spaces"));
         try (Stream<Path> jars = Files.list(original.nodeLib())) {
             for (Path jar :
-                    jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                    jars.filter(file -> !file.toString().endsWith(".aot")).toList()) {
                 Files.copy(jar, lib.resolve(jar.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }

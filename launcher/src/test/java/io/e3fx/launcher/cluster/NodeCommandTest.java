@@ -25,19 +25,7 @@ class NodeCommandTest {
         assertThat(command().arguments())
                 .containsExactly(
                         "/opt/jdk 25/bin/java",
-                        "-XX:+UseG1GC",
-                        "-Xms32m",
-                        "-XX:MaxNewSize=32m",
-                        "-XX:MinHeapFreeRatio=20",
-                        "-XX:MaxHeapFreeRatio=40",
-                        "-XX:GCTimeRatio=4",
-                        "-XX:Tier0InvokeNotifyFreqLog=9",
-                        "-XX:-C1UpdateMethodData",
-                        "-XX:+IgnoreUnrecognizedVMOptions",
-                        "-XX:SoftRefLRUPolicyMSPerMB=100000",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
+                        "@/opt/it's/lib/node/jvm.options",
                         "-XX:ErgoHeapSizeLimit=2g",
                         "-XX:G1HeapRegionSize=4m",
                         "-jar",
@@ -74,7 +62,7 @@ class NodeCommandTest {
     @Test
     void aMemberStartsWithTheCacheWhereThereIsOne() {
         assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of("--name", "x")))
-                .containsSubsequence("-XX:-AOTReplayTraining", "-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
+                .containsSubsequence("-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
     }
 
     @Test

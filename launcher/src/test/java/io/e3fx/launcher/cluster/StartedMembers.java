@@ -1,16 +1,12 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
@@ -61,6 +57,7 @@ public final class StartedMembers implements AutoCloseable {
             case ETCD -> {
                 command.addAll(List.of("etcd", "--enable-v2=true", "--log-level=error"));
                 command.addAll(ours.subList(ours.indexOf("--name"), ours.size()));
+                command.remove("--auto-compaction-near-quota");
             }
         }
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -79,19 +76,6 @@ public final class StartedMembers implements AutoCloseable {
     /** Their process IDs. */
     public List<Long> pids() {
         return processes.stream().map(Process::pid).toList();
-    }
-
-    /** The place in {@link #endpoints} of the member that leads; absent while none does. */
-    public Optional<Integer> leader() throws InterruptedException {
-        try (V2Client client = new V2Client(endpoints())) {
-            Optional<String> name = client.leader().value().map(Member::name);
-            return layout.members().stream()
-                    .filter(member -> name.equals(Optional.of(member.name())))
-                    .findFirst()
-                    .map(layout.members()::indexOf);
-        } catch (EtcdException _) {
-            return Optional.empty();
-        }
     }
 
     /** Starts all that were stopped or killed. */
@@ -113,21 +97,6 @@ public final class StartedMembers implements AutoCloseable {
                 process.destroyForcibly().onExit().join();
             }
         }
-    }
-
-    /** Ends one as a crash would. */
-    public void kill(int member) {
-        processes.get(member).destroyForcibly().onExit().join();
-    }
-
-    /** Takes the processor away from one. */
-    public void pause(int member) throws ClusterException, InterruptedException {
-        Signals.pause(processes.get(member).pid());
-    }
-
-    /** Gives it back. */
-    public void resume(int member) throws ClusterException, InterruptedException {
-        Signals.resume(processes.get(member).pid());
     }
 
     @Override

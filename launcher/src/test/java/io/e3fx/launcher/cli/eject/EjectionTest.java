@@ -54,7 +54,7 @@ class EjectionTest {
         assertThat(EJECTION.text(Format.SH))
                 .startsWith("#!/bin/sh\n")
                 .contains(
-                        "\n/jdk/bin/java -XX:+UseG1GC ",
+                        "\n/jdk/bin/java '@/lib $x/node/jvm.options' ",
                         " '-XX:AOTCache=/lib $x/node/node-1.aot' -XX:ErgoHeapSizeLimit=2g -XX:G1HeapRegionSize=4m"
                                 + " -jar '/lib $x/node/node-1.jar' --name etcd1"
                                 + " --data-dir '/tmp/it'\\''s ü $HOME 50%\\/demo/etcd1.etcd' ",
@@ -79,7 +79,9 @@ class EjectionTest {
     void thePowershellScriptIsAsciiWhateverIsInThePaths() {
         String text = EJECTION.text(Format.POWERSHELL);
 
-        assertThat(text).matches("\\p{ASCII}*").contains("-FilePath '/jdk/bin/java' -ArgumentList ('-XX:+UseG1GC ");
+        assertThat(text)
+                .matches("\\p{ASCII}*")
+                .contains("-FilePath '/jdk/bin/java' -ArgumentList ('\"@/lib $x/node/jvm.options\" ");
         assertThat(text).contains("\"/tmp/it''s ' + [char]252 + ' $HOME 50%\\/demo/etcd1.etcd\"");
     }
 
@@ -110,8 +112,7 @@ class EjectionTest {
                                 "true")));
         assertThat(entrypoint)
                 .filteredOn(argument -> argument.contains("/tmp") || argument.contains("/lib"))
-                .hasSize(2)
-                .allMatch(path -> path.startsWith(AWKWARD + "/demo/") || path.startsWith("/lib $x/node/"));
+                .containsExactly("@/lib $x/node/jvm.options", JAR, AWKWARD + "/demo/etcd2.etcd");
     }
 
     @Test
@@ -149,7 +150,7 @@ class EjectionTest {
     void theUnitsKeepSystemdFromReplacingAnything() {
         assertThat(EJECTION.text(Format.SYSTEMD))
                 .contains("# e3fx-demo-etcd1.service\n[Unit]\n")
-                .contains("\nExecStart=/jdk/bin/java -XX:+UseG1GC ")
+                .contains("\nExecStart=/jdk/bin/java \"@/lib $$x/node/jvm.options\" ")
                 .contains(
                         " \"/lib $$x/node/node-1.jar\" --name etcd1 --data-dir \"/tmp/it's ü $$HOME 50%%\\\\/demo/etcd1.etcd\" ");
     }

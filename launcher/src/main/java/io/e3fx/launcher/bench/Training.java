@@ -1,0 +1,37 @@
+package io.e3fx.launcher.bench;
+
+import io.e3fx.launcher.client.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The requests from which a member's JVM records the profiles of its AOT cache.
+ *
+ * @param timePerLoad how long each kind of request is sent
+ */
+public record Training(Duration timePerLoad) {
+    private static final int CONNECTIONS = 16;
+
+    /** Sends every kind of request to {@code member}, which is {@code leader} or one of its followers. */
+    public void run(Endpoint member, Endpoint leader) throws IOException, InterruptedException {
+        var v3 = new MeasuredV3(leader, Optional.of(member));
+        send(v3.prepare(Load.PUT, CONNECTIONS));
+        send(v3.prepare(Load.PUT, 1));
+        send(v3.prepare(Load.PUT_FOLLOWER, 1));
+        send(v3.prepare(Load.QUORUM_GET_FOLLOWER, CONNECTIONS));
+        send(MeasuredV3.gatewayPuts(member, MeasuredCluster.KEYS));
+        if (member.equals(leader)) {
+            send(v3.prepare(Load.TXN, CONNECTIONS));
+            send(v3.prepare(Load.WATCH, CONNECTIONS));
+            send(v3.renewals(leader, CONNECTIONS, CONNECTIONS));
+            send(new MeasuredV2(leader, Optional.empty()).prepare(Load.PUT, 1));
+        }
+    }
+
+    private void send(Generator load) throws IOException, InterruptedException {
+        try (load) {
+            var _ = load.ask(timePerLoad);
+        }
+    }
+}

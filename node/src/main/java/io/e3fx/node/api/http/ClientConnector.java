@@ -28,8 +28,8 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
     /** How many connections may wait to be accepted, as many as etcd's: a burst of watchers is not turned away. */
     static final int WAITING_CONNECTIONS = 4096;
 
-    /** Up to half of the CPUs serve clients; Raft and the other members of a local cluster need the rest. */
-    static final int SELECTORS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    /** Half of the CPUs: Raft and the other members of a local cluster need the rest. One alone would limit reads. */
+    static final int SELECTORS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 4);
 
     private final SocketAddress address;
     private final Optional<ServerTls> tls;

@@ -41,7 +41,7 @@ final class ClientFlags {
             "0",
             new Used(
                     Group.V3,
-                    "A gRPC client that keeps pinging more often is disconnected; no limit when 0 (etcd's own default is 5s)."));
+                    "A gRPC client without TLS that keeps pinging more often is disconnected; no limit when 0 (etcd's own default is 5s)."));
     private static final Flag<Optional<Jwt>> AUTH_TOKEN = new Flag<>(
             "auth-token",
             FlagTypes.lenient(ClientFlags::jwt),

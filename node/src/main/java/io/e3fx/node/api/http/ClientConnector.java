@@ -52,7 +52,10 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
-        if (http2.isPresent() && http2.get().keepalive().minTime().isPositive()) {
+        // With TLS etcd serves gRPC through its HTTP server, which does not limit pings.
+        if (tls.isEmpty()
+                && http2.isPresent()
+                && http2.get().keepalive().minTime().isPositive()) {
             addEventListener(new PingEnforcement(http2.get().keepalive().minTime()));
         }
     }

@@ -28,14 +28,14 @@ final class EchoServer implements AutoCloseable {
     }
 
     EchoServer(int resetsPerSecond, Duration idle, Optional<ServerTls> tls) throws IOException {
+        this(resetsPerSecond, idle, tls, RpcLimits.Keepalive.NONE);
+    }
+
+    EchoServer(int resetsPerSecond, Duration idle, Optional<ServerTls> tls, RpcLimits.Keepalive keepalive)
+            throws IOException {
         RequestBody.Bounds json = new RequestBody.Bounds(REQUEST_BYTES, 10 * REQUEST_BYTES);
         RpcLimits rpc = new RpcLimits(
-                REQUEST_BYTES,
-                json,
-                10_000,
-                ApiLimits.DEFAULT.rpc().framesPerSecond(),
-                resetsPerSecond,
-                RpcLimits.Keepalive.NONE);
+                REQUEST_BYTES, json, 10_000, ApiLimits.DEFAULT.rpc().framesPerSecond(), resetsPerSecond, keepalive);
         var listener = new ApiSettings.Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls);
         server = new ApiServer(
                 new ApiSettings(List.of(listener), List.of(), ApiSettings.Access.DEFAULT),

@@ -11,6 +11,8 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.tls.ServerTls;
+import io.e3fx.node.tls.TestTls;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,8 +25,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status.Code;
@@ -401,6 +406,29 @@ class GrpcWireTest {
                 int type = in.readUnsignedByte();
                 in.skipNBytes(5L + length);
                 answered += type == 6 ? 1 : 0;
+            }
+        }
+    }
+
+    @Test
+    void pingsAreNotLimitedOverTls() throws Exception {
+        var tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
+        var strict = new RpcLimits.Keepalive(Duration.ZERO, Duration.ZERO, Duration.ofHours(1));
+        try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idle(), Optional.of(tls), strict);
+                var socket = (SSLSocket) TestTls.client("client")
+                        .getSocketFactory()
+                        .createSocket(InetAddress.getLoopbackAddress(), secure.port())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            var in = new DataInputStream(socket.getInputStream());
+            OutputStream out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+            out.write(frame(FrameType.SETTINGS, 0, 0, new byte[0]));
+
+            for (int i = 0; i < 10; i++) {
+                out.write(frame(FrameType.PING, 0, 0, new byte[8]));
+                assertThat(framesUntil(in, FrameType.PING)).doesNotContain(FrameType.GO_AWAY);
             }
         }
     }

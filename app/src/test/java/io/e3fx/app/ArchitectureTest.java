@@ -32,6 +32,7 @@ class ArchitectureTest {
     private static final String USES = """
             fx:
             formats:
+            files: formats
             text: fx
             session:
             terminal: session
@@ -39,7 +40,7 @@ class ArchitectureTest {
             value: formats fx text
             keys: formats fx session
             editor: compare formats fx session terminal text value
-            connect: fx session
+            connect: files formats fx session
             page: editor formats fx keys session terminal value
             tabs: editor fx keys page session
             members: fx page session
@@ -49,10 +50,10 @@ class ArchitectureTest {
             changes: compare editor formats fx keys page session terminal text value
             events: changes compare formats fx keys page session
             requests: changes fx page session terminal
-            operations: changes editor formats fx keys page session terminal
+            operations: changes editor files formats fx keys page session terminal
             search: changes formats fx keys operations page session text
             history: changes compare formats fx keys operations page session value
-            exchange: changes compare formats fx keys operations page session
+            exchange: changes compare files formats fx keys operations page session
             """;
 
     @ArchTest

@@ -61,7 +61,7 @@ class ArchitectureTest {
             .whereLayer("common")
             .mayNotAccessAnyLayer()
             .whereLayer("tls")
-            .mayNotAccessAnyLayer()
+            .mayOnlyAccessLayers("common")
             .whereLayer("http")
             .mayOnlyAccessLayers("common")
             .whereLayer("v2")

@@ -3,15 +3,22 @@ package io.e3fx.app.connect;
 import io.e3fx.app.connect.Connection.Colour;
 import io.e3fx.app.connect.Connection.Kind;
 import io.e3fx.app.connect.Connection.Secrets;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
+import io.e3fx.app.files.UserFiles;
+import io.e3fx.app.formats.Format;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +29,26 @@ public final class ConnectionsJson {
     private static final String LIST = "connections";
     private static final String READ_ONLY = "readOnly";
 
+    private static final Set<String> TEXT_FIELDS =
+            Set.of("name", "group", "addresses", "user", "ca", "certificate", "key", "mapping", "start");
+
+    /** The other fields, with their allowed values. */
+    private static final Map<String, List<?>> CHOICES = Map.of(
+            "kind",
+            words(Kind.values()),
+            "colour",
+            words(Colour.values()),
+            "api",
+            words(ApiVersion.values()),
+            "passwords",
+            words(Secrets.values()),
+            "check",
+            words(TlsFiles.Check.values()),
+            "separator",
+            Key.SEPARATORS.chars().mapToObj(Character::toString).toList(),
+            READ_ONLY,
+            List.of(true, false));
+
     private ConnectionsJson() {}
 
     /** A file to give away. */
@@ -31,17 +58,49 @@ public final class ConnectionsJson {
         return "{\"" + LIST + "\":[\n" + lines + "\n]}\n";
     }
 
-    /**
-     * What such a file holds.
-     *
-     * @throws IOException when it is something else
-     */
-    public static List<Connection> parse(String text) throws IOException {
-        JsonObject file = JsonObject.parse(text);
-        if (!file.fields().containsKey(LIST)) {
-            throw new IOException("no connections");
+    /** Reads such a file. One unknown field or value rejects all of it, because it may be a misspelled safety setting. */
+    public static List<Connection> parse(String text) throws UnfitFileException {
+        UserFiles.checkSyntax(Format.JSON, text);
+        JsonObject file;
+        try {
+            file = JsonObject.parse(text);
+        } catch (IOException _) {
+            throw new UnfitFileException(Fault.NO_CONNECTIONS);
         }
-        return file.objects(LIST).stream().map(ConnectionsJson::connection).toList();
+        List<JsonObject> objects = file.objects(LIST);
+        if (!objects.equals(file.fields().get(LIST))) {
+            throw new UnfitFileException(Fault.NO_CONNECTIONS);
+        }
+        for (int i = 0; i < objects.size(); i++) {
+            String name = objects.get(i).text("name");
+            validate(objects.get(i), name.isBlank() ? "#" + (i + 1) : name);
+        }
+        return objects.stream().map(ConnectionsJson::connection).toList();
+    }
+
+    /** The messages omit the values, which may be passwords. */
+    private static void validate(JsonObject json, String name) throws UnfitFileException {
+        List<String> unknown = new ArrayList<>();
+        List<String> expected = new ArrayList<>();
+        json.fields().forEach((field, value) -> {
+            List<?> choices = CHOICES.get(field);
+            if (choices == null && !TEXT_FIELDS.contains(field)) {
+                unknown.add(field);
+            } else if (choices == null && !(value instanceof String)) {
+                expected.add(field + ": \"\u2026\"");
+            } else if (choices != null
+                    && !choices.contains(value instanceof String word ? word.toLowerCase(Locale.ROOT) : value)) {
+                expected.add(choices.stream()
+                        .map(choice -> choice instanceof String ? "\"" + choice + "\"" : choice.toString())
+                        .collect(Collectors.joining(" | ", field + ": ", "")));
+            }
+        });
+        if (!unknown.isEmpty()) {
+            throw new UnfitFileException(Fault.UNKNOWN_FIELDS, name, String.join(", ", unknown));
+        }
+        if (!expected.isEmpty()) {
+            throw new UnfitFileException(Fault.INVALID_FIELDS, name, String.join("; ", expected));
+        }
     }
 
     /** One of them; what is empty is left out. */
@@ -70,12 +129,14 @@ public final class ConnectionsJson {
         return value.isEmpty() ? json : json.with(name, value);
     }
 
-    /** What is missing or not known has its default. */
+    /** A missing field has its default. An unknown value counts as the safest one: production, read-only, TLS verified. */
     public static Connection connection(JsonObject json) {
         String separator = json.text("separator");
-        Kind kind = value(Kind.values(), json.text("kind"));
+        Kind kind = json.fields().containsKey("kind")
+                ? value(Kind.values(), json.text("kind")).orElse(Kind.PRODUCTION)
+                : Kind.OTHER;
         Set<WriteCaution> cautions = EnumSet.noneOf(WriteCaution.class);
-        if (json.is(READ_ONLY)) {
+        if (!json.fields().getOrDefault(READ_ONLY, false).equals(false)) {
             cautions.add(WriteCaution.READ_ONLY);
         }
         if (kind == Kind.PRODUCTION) {
@@ -85,11 +146,9 @@ public final class ConnectionsJson {
                 json.text("name"),
                 json.text("group"),
                 kind,
-                value(Colour.values(), json.text("colour")),
-                Stream.of(ApiVersion.values())
-                        .filter(api -> api.toString().equals(json.text("api")))
-                        .findFirst(),
-                value(Secrets.values(), json.text("passwords")),
+                value(Colour.values(), json.text("colour")).orElse(Colour.NONE),
+                value(ApiVersion.values(), json.text("api")),
+                value(Secrets.values(), json.text("passwords")).orElse(Secrets.ASKED),
                 new ConnectForm(
                         json.text("addresses"),
                         json.text("user"),
@@ -99,7 +158,8 @@ public final class ConnectionsJson {
                                 json.text("certificate"),
                                 json.text("key"),
                                 "",
-                                value(TlsFiles.Check.values(), json.text("check"))),
+                                value(TlsFiles.Check.values(), json.text("check"))
+                                        .orElse(TlsFiles.Check.ON)),
                         json.text("mapping"),
                         json.text("start"),
                         cautions,
@@ -112,11 +172,13 @@ public final class ConnectionsJson {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The first one where the word is missing or not known. */
-    private static <E extends Enum<E>> E value(E[] values, String word) {
+    private static List<String> words(Enum<?>[] values) {
+        return Stream.of(values).map(ConnectionsJson::word).toList();
+    }
+
+    private static <E extends Enum<E>> Optional<E> value(E[] values, String word) {
         return Stream.of(values)
                 .filter(value -> value.name().equalsIgnoreCase(word))
-                .findFirst()
-                .orElse(values[0]);
+                .findFirst();
     }
 }

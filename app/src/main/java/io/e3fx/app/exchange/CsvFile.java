@@ -1,6 +1,7 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
 import java.io.Writer;
@@ -22,7 +23,9 @@ final class CsvFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
-    private static final List<String> SEPARATORS = List.of(",", ";", "\t");
+
+    /** If the header row has a space after each separator, such a space is not part of a cell. */
+    private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
 
     /** What begins a formula; apostrophes before it may be ours. */
     private static final Pattern FORMULA =
@@ -66,7 +69,7 @@ final class CsvFile {
 
     /** Reads a table in which a line has at least the names {@code key} and {@code value}; what is above it is no key. */
     static FileContents read(String text) throws UnfitFileException {
-        List<Row> rows = rows(text, separator(text));
+        List<Row> rows = rows(text, separator(text).orElseThrow(() -> new UnfitFileException(Fault.NO_COLUMNS)));
         for (int i = 0; i < rows.size(); i++) {
             List<String> names =
                     rows.get(i).cells().stream().map(CsvFile::column).toList();
@@ -77,17 +80,21 @@ final class CsvFile {
         throw new UnfitFileException(Fault.NO_COLUMNS);
     }
 
-    /** What separates the columns' names. */
-    private static char separator(String text) throws UnfitFileException {
+    static boolean hasHeader(String text) {
+        return separator(text).isPresent();
+    }
+
+    /** The separator of the header row, if there is one. */
+    private static Optional<String> separator(String text) {
         for (String line : (Iterable<String>) text.lines()::iterator) {
             for (String separator : SEPARATORS) {
                 String[] cells = line.replace("\"", "").split(separator, -1);
                 if (areColumns(Stream.of(cells).map(CsvFile::column).toList())) {
-                    return separator.charAt(0);
+                    return Optional.of(separator);
                 }
             }
         }
-        throw new UnfitFileException(Fault.NO_COLUMNS);
+        return Optional.empty();
     }
 
     private static String column(String cell) {
@@ -101,24 +108,34 @@ final class CsvFile {
     private static FileContents read(List<String> names, List<Row> rows) throws UnfitFileException {
         EntryCollector entries = new EntryCollector();
         for (Row row : rows) {
-            if (row.cells().stream().allMatch(String::isBlank)) {
+            String name = text(row.cell(names.indexOf("key")));
+            // A key may consist of whitespace; the export puts it in quotes.
+            if (row.cells().stream().allMatch(String::isBlank) && (name.isEmpty() || !row.hasQuotes())) {
                 continue;
             }
-            String name = text(row.cell(names.indexOf("key")));
             int count = row.cells().size();
             boolean hasMore = count > names.size()
                     && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
             if (name.isEmpty() || hasMore || count <= names.indexOf("value")) {
                 throw new UnfitFileException(Fault.CELLS, row.line());
             }
-            String cell = row.cell(names.indexOf("value"));
-            String encoding = row.cell(names.indexOf("encoding")).strip();
-            entries.add(new FileEntry(
-                    Bytes.of(name),
-                    encoding.equalsIgnoreCase(BASE64) ? JsonFile.bytes(cell, name) : Bytes.of(text(cell)),
-                    time(row, row.cell(names.indexOf("ttl")).strip())));
+            Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
+            entries.add(
+                    new FileEntry(
+                            Bytes.of(name),
+                            value,
+                            time(row, row.cell(names.indexOf("ttl")).strip())),
+                    row.line());
         }
         return entries.contents();
+    }
+
+    private static Bytes value(Row row, String cell, String encoding) throws UnfitFileException {
+        return switch (column(encoding)) {
+            case BASE64 -> JsonFile.base64(cell, row.line());
+            case "", "text", "utf-8", "utf8" -> Bytes.of(cell);
+            default -> throw new UnfitFileException(Fault.VALUE_ENCODING, row.line(), encoding);
+        };
     }
 
     private static Optional<Duration> time(Row row, String cell) throws UnfitFileException {
@@ -138,19 +155,20 @@ final class CsvFile {
     }
 
     /** One line of the table, which may be several of the text. */
-    private record Row(int line, List<String> cells) {
+    private record Row(int line, List<String> cells, boolean hasQuotes) {
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";
         }
     }
 
-    private static List<Row> rows(String text, char separator) throws UnfitFileException {
+    private static List<Row> rows(String text, String separator) throws UnfitFileException {
         List<Row> rows = new ArrayList<>();
         List<String> cells = new ArrayList<>();
         StringBuilder cell = new StringBuilder();
         int line = 1;
         int begun = 1;
         int opened = 0;
+        boolean hasQuotes = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             line += c == '\n' ? 1 : 0;
@@ -165,12 +183,15 @@ final class CsvFile {
                 }
             } else if (c == '"' && cell.isEmpty()) {
                 opened = line;
-            } else if (c == separator) {
+                hasQuotes = true;
+            } else if (c == separator.charAt(0)) {
                 cells.add(take(cell));
+                i += text.startsWith(separator, i) ? separator.length() - 1 : 0;
             } else if (c == '\n' || c == '\r') {
                 cells.add(take(cell));
-                rows.add(new Row(begun, List.copyOf(cells)));
+                rows.add(new Row(begun, List.copyOf(cells), hasQuotes));
                 cells.clear();
+                hasQuotes = false;
                 i += c == '\r' && text.startsWith("\n", i + 1) ? 1 : 0;
                 line += c == '\r' ? 1 : 0;
                 begun = line;
@@ -182,7 +203,7 @@ final class CsvFile {
             throw new UnfitFileException(Fault.UNCLOSED, opened);
         }
         cells.add(take(cell));
-        rows.add(new Row(begun, List.copyOf(cells)));
+        rows.add(new Row(begun, List.copyOf(cells), hasQuotes));
         return rows;
     }
 

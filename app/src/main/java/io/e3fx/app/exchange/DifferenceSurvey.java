@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.operations.TransferPlan;

@@ -1,6 +1,7 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,9 +15,10 @@ final class EntryCollector {
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
 
-    void add(FileEntry entry) throws UnfitFileException {
+    /** Adds the entry that starts in this line; the entries of a folder have line 0. */
+    void add(FileEntry entry, int line) throws UnfitFileException {
         if (!names.add(entry.name())) {
-            throw new UnfitFileException(Fault.TWICE, entry.name().toString());
+            throw new UnfitFileException(Fault.TWICE, entry.name().toString(), line);
         }
         if (entries.size() == FileLimits.MOST_KEYS) {
             throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
@@ -28,15 +30,7 @@ final class EntryCollector {
         losses.add(loss, name);
     }
 
-    List<FileEntry> entries() {
-        return entries;
-    }
-
-    Losses losses() {
-        return losses.losses();
-    }
-
     FileContents contents() {
-        return new FileContents(entries, losses());
+        return new FileContents(entries, losses.losses());
     }
 }

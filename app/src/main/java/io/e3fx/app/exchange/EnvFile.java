@@ -1,6 +1,7 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.regex.Matcher;
@@ -14,7 +15,12 @@ final class EnvFile {
 
     private static final Pattern SAFE = Pattern.compile("[\\w./:@%+,-]*");
 
-    private static final Pattern START = Pattern.compile("\\s*(?:export\\s+)?([^\\s=#'\"]+)[ \\t]*=[ \\t]*");
+    private static final Pattern START = Pattern.compile("\\s*(?:export\\s+)?([^\\s=#'\"]+)[ \\t]*=([ \\t]*)");
+
+    /** As in a shell, a comment starts only after whitespace. */
+    private static final Pattern COMMENT = Pattern.compile("\\s#.*", Pattern.DOTALL);
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\\\\\"$`])");
 
     private static final Pattern NOT_VARIABLE = Pattern.compile("\\W|^(?=\\d|$)");
 
@@ -38,43 +44,53 @@ final class EnvFile {
         return value.indexOf('\'') < 0 ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
     }
 
-    static FileContents read(String lines) throws UnfitFileException {
+    static FileContents read(String text) throws UnfitFileException {
         EntryCollector entries = new EntryCollector();
         int at = 0;
-        while (at < lines.length()) {
-            int end = endOfLine(lines, at);
-            String line = lines.substring(at, end).strip();
-            if (line.isEmpty() || line.startsWith("#")) {
-                at = end + 1;
-                continue;
+        int line = 1;
+        while (at < text.length()) {
+            int end = endOfLine(text, at);
+            String content = text.substring(at, end).strip();
+            if (!content.isEmpty() && !content.startsWith("#")) {
+                end = readVariable(text, at, line, entries);
             }
-            Matcher start = START.matcher(lines).region(at, end);
-            if (!start.lookingAt()) {
-                throw new UnfitFileException(Fault.NO_NAME, lineNumber(lines, at));
-            }
-            String name = start.group(1);
-            char first = start.end() < end ? lines.charAt(start.end()) : ' ';
-            if (first == '\'' || first == '"') {
-                int close = close(lines, start.end());
-                end = endOfLine(lines, close);
-                String rest = lines.substring(close + 1, end).strip();
-                if (!rest.isEmpty() && !rest.startsWith("#")) {
-                    throw new UnfitFileException(Fault.UNCLOSED, lineNumber(lines, close));
-                }
-                String value = lines.substring(start.end() + 1, close);
-                entries.add(new FileEntry(name, first == '"' ? unescaped(value) : value));
-            } else {
-                String value = lines.substring(start.end(), end);
-                entries.add(
-                        new FileEntry(name, value.replaceFirst("\\s+#.*", "").strip()));
-            }
+            line += lineFeeds(text, at, end) + 1;
             at = end + 1;
         }
         return entries.contents();
     }
 
+    /** Reads the assignment at this position and returns the end of its last line. */
+    private static int readVariable(String text, int at, int line, EntryCollector entries) throws UnfitFileException {
+        int end = endOfLine(text, at);
+        Matcher start = START.matcher(text).region(at, end);
+        if (!start.lookingAt()) {
+            throw new UnfitFileException(Fault.NO_NAME, line);
+        }
+        String name = start.group(1);
+        char quote = start.end() < end ? text.charAt(start.end()) : ' ';
+        if (quote != '\'' && quote != '"') {
+            String value = COMMENT.matcher(text.substring(start.start(2), end)).replaceFirst("");
+            entries.add(new FileEntry(name, value.strip()), line);
+            return end;
+        }
+        int close = close(text, start.end(), line);
+        end = endOfLine(text, close);
+        String rest = text.substring(close + 1, end).strip();
+        if (!rest.isEmpty() && !rest.startsWith("#")) {
+            throw new UnfitFileException(Fault.UNCLOSED, line);
+        }
+        String value = text.substring(start.end() + 1, close);
+        entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
+        // Most dotenv readers expand these escapes, but a shell does not.
+        if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
+            entries.lose(Loss.ESCAPES, name);
+        }
+        return end;
+    }
+
     /** Where the text ends that is quoted from here on. */
-    private static int close(String lines, int open) throws UnfitFileException {
+    private static int close(String lines, int open, int line) throws UnfitFileException {
         char quote = lines.charAt(open);
         for (int i = open + 1; i < lines.length(); i++) {
             char c = lines.charAt(i);
@@ -85,27 +101,16 @@ final class EnvFile {
                 i++;
             }
         }
-        throw new UnfitFileException(Fault.UNCLOSED, lineNumber(lines, open));
+        throw new UnfitFileException(Fault.UNCLOSED, line);
     }
 
     private static String unescaped(String value) {
-        StringBuilder out = new StringBuilder(value.length());
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c != '\\' || i + 1 == value.length()) {
-                out.append(c);
-                continue;
-            }
-            char escaped = value.charAt(++i);
-            switch (escaped) {
-                case 'n' -> out.append('\n');
-                case 'r' -> out.append('\r');
-                case 't' -> out.append('\t');
-                case '\\', '"', '$', '`' -> out.append(escaped);
-                default -> out.append(c).append(escaped);
-            }
-        }
-        return out.toString();
+        return ESCAPE.matcher(value).replaceAll(escape -> switch (escape.group(1)) {
+            case "n" -> "\n";
+            case "r" -> "\r";
+            case "t" -> "\t";
+            default -> Matcher.quoteReplacement(escape.group(1));
+        });
     }
 
     private static int endOfLine(String lines, int from) {
@@ -113,7 +118,7 @@ final class EnvFile {
         return end < 0 ? lines.length() : end;
     }
 
-    private static long lineNumber(String lines, int at) {
-        return lines.substring(0, at).chars().filter(c -> c == '\n').count() + 1;
+    private static int lineFeeds(String text, int from, int to) {
+        return (int) text.substring(from, to).chars().filter(c -> c == '\n').count();
     }
 }

@@ -20,6 +20,7 @@ final class FormatFitting {
 
     private final FileFormat format;
     private final char separator;
+    private final String filler;
     private final Pattern separated;
     private final Losses.Collector losses;
 
@@ -36,6 +37,7 @@ final class FormatFitting {
     private FormatFitting(FileFormat format, char separator, Losses losses) {
         this.format = format;
         this.separator = separator;
+        this.filler = String.valueOf(UniqueNames.filler(format, separator));
         this.separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
         this.losses = new Losses.Collector(losses);
     }
@@ -82,7 +84,7 @@ final class FormatFitting {
                 losses.add(Loss.NAME_TAKEN, name.toString());
                 return;
             }
-            name = Bytes.of(name(entry) + "_".repeat(underscores));
+            name = Bytes.of(name(entry) + filler.repeat(underscores));
         }
         if (!name.equals(entry.name())) {
             losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
@@ -110,9 +112,9 @@ final class FormatFitting {
             case FOLDER -> {
                 String path = separated
                         .splitAsStream(name)
-                        .map(OutgoingFiles::fileName)
+                        .map(part -> OutgoingFiles.fileName(part).replace(String.valueOf(separator), filler))
                         .collect(Collectors.joining(String.valueOf(separator)));
-                yield path.isEmpty() ? "_" : path;
+                yield path.isEmpty() ? filler : path;
             }
             case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> name;
         };

@@ -1,10 +1,13 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
+import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.formats.Format;
 import io.e3fx.launcher.client.Bytes;
 import java.io.Writer;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -95,32 +98,28 @@ final class JsonFile {
         }
     }
 
-    /** Reads any of the three. A number or a truth value is the text that stands there. */
+    /** Reads any of the three. A number or a boolean keeps its spelling. */
     static FileContents read(String text, char separator) throws UnfitFileException {
-        Syntax.check(Format.JSON, text);
-        EntryCollector entries = new EntryCollector();
-        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
-            if (in.nextToken() != JsonToken.START_OBJECT) {
-                throw new UnfitFileException(Fault.NO_NAMES);
-            }
-            boolean isOfEtcdctl = false;
-            while (in.nextToken() == JsonToken.PROPERTY_NAME) {
-                String name = in.currentName();
-                boolean isList = in.nextToken() == JsonToken.START_ARRAY;
-                if (isList && name.equals("kvs")) {
-                    isOfEtcdctl = true;
-                    entries = new EntryCollector();
-                    readPairs(in, entries);
-                } else if (isOfEtcdctl) {
-                    in.skipChildren();
-                } else {
-                    readValue(in, name, separator, entries);
-                }
-            }
-            return isOfEtcdctl
-                    ? new FileContents(entries.entries(), FileContents.Naming.WHOLE, entries.losses())
-                    : new FileContents(entries.entries(), entries.losses());
+        UserFiles.checkSyntax(Format.JSON, text);
+        try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text);
+                JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            in.nextToken();
+            return switch (JsonShape.of(outline)) {
+                case KEYS -> readKeys(in, separator);
+                case ETCDCTL -> readRange(in);
+                case V2_RESPONSE -> throw new UnfitFileException(Fault.V2_RESPONSE);
+                case CONSUL -> throw new UnfitFileException(Fault.CONSUL);
+                case OTHER -> throw new UnfitFileException(Fault.NO_NAMES);
+            };
         }
+    }
+
+    private static FileContents readKeys(JsonParser in, char separator) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            readValue(in, in.currentName(), separator, entries);
+        }
+        return entries.contents();
     }
 
     private static void readValue(JsonParser in, String name, char separator, EntryCollector entries)
@@ -143,42 +142,67 @@ final class JsonFile {
                 entries.lose(Loss.LIST, name);
             }
             case VALUE_NULL -> entries.lose(Loss.NO_VALUE, name);
-            default -> entries.add(new FileEntry(name, in.getString()));
+            default -> entries.add(new FileEntry(name, in.getString()), line(in));
         }
     }
 
-    private static void readPairs(JsonParser in, EntryCollector entries) throws UnfitFileException {
-        while (in.nextToken() != JsonToken.END_ARRAY) {
-            if (in.currentToken() != JsonToken.START_OBJECT) {
-                throw new UnfitFileException(Fault.BASE64, "kvs");
-            }
-            Optional<Bytes> key = Optional.empty();
-            Bytes value = Bytes.EMPTY;
-            boolean hasLease = false;
-            while (in.nextToken() == JsonToken.PROPERTY_NAME) {
-                String name = in.currentName();
-                in.nextToken();
-                switch (name) {
-                    case "key" -> key = Optional.of(bytes(in.getString(), name));
-                    case "value" ->
-                        value = bytes(in.getString(), key.map(Bytes::toString).orElse(name));
-                    case "lease" -> hasLease = !in.getString().equals("0");
-                    default -> in.skipChildren();
+    private static FileContents readRange(JsonParser in) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        int count = 0;
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            switch (in.currentName()) {
+                case "kvs" -> {
+                    while (in.nextToken() != JsonToken.END_ARRAY) {
+                        readKeyValue(in, entries);
+                    }
                 }
+                case "count" -> count = in.getValueAsInt();
+                default -> in.skipChildren();
             }
-            FileEntry entry = new FileEntry(key.orElseThrow(() -> new UnfitFileException(Fault.BASE64, "kvs")), value);
-            entries.add(entry);
-            if (hasLease) {
-                entries.lose(Loss.TIME, entry.name().toString());
+        }
+        FileContents read = entries.contents();
+        int size = read.entries().size();
+        Losses partial = count > size
+                ? new Losses(Map.of(Loss.PARTIAL, List.of(String.valueOf(size))), Map.of(Loss.PARTIAL, count))
+                : Losses.NONE;
+        return new FileContents(
+                read.entries(), FileContents.Naming.WHOLE, read.losses().and(partial));
+    }
+
+    private static void readKeyValue(JsonParser in, EntryCollector entries) throws UnfitFileException {
+        int line = line(in);
+        Bytes key = Bytes.EMPTY;
+        Bytes value = Bytes.EMPTY;
+        boolean hasLease = false;
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            // jq prints null for a field that etcd omits.
+            String text = in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getString();
+            switch (in.currentName()) {
+                case "key" -> key = base64(text, line(in));
+                case "value" -> value = base64(text, line(in));
+                case "lease" -> hasLease = !text.isEmpty() && !text.equals("0");
+                default -> {}
             }
+        }
+        if (key.isEmpty()) {
+            throw new UnfitFileException(Fault.NO_NAME, line);
+        }
+        entries.add(new FileEntry(key, value), line);
+        if (hasLease) {
+            entries.lose(Loss.TIME, key.toString());
         }
     }
 
-    static Bytes bytes(String base64, String name) throws UnfitFileException {
+    private static int line(JsonParser in) {
+        return in.currentTokenLocation().getLineNr();
+    }
+
+    /** Decodes base64, which may be wrapped over several lines. */
+    static Bytes base64(String text, int line) throws UnfitFileException {
         try {
-            return Bytes.ofBase64(base64.strip());
+            return Bytes.ofBase64(text.replaceAll("\\s", ""));
         } catch (IllegalArgumentException _) {
-            throw new UnfitFileException(Fault.BASE64, name);
+            throw new UnfitFileException(Fault.BASE64, line);
         }
     }
 }

@@ -23,5 +23,11 @@ public enum Loss {
     /** In the file a name that no key of this API can have. */
     NAME,
     /** In the file a key that is a directory, too, which this API does not have. */
-    ALSO_DIRECTORY
+    ALSO_DIRECTORY,
+    /** The value is imported, but backslashes that may be meant literally were read as escapes. */
+    ESCAPES,
+    /** A file or folder of Git or the Finder is skipped. */
+    METADATA,
+    /** The file has only part of a range. The count is that of the range; the only name is the number of keys in the file. */
+    PARTIAL
 }

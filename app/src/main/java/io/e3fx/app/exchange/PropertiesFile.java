@@ -1,18 +1,24 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Properties;
+import java.util.regex.Pattern;
 
 /** Keys as Java's properties, read and written by Java itself. Stateless. */
 final class PropertiesFile {
+
+    private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
+
+    /** A drive letter and a single backslash, which Java drops or reads as an escape. */
+    private static final Pattern WINDOWS_PATH = Pattern.compile("(?<=[\\s=:])[A-Za-z]:\\\\[^\\\\]");
 
     private PropertiesFile() {}
 
@@ -37,32 +43,50 @@ final class PropertiesFile {
         }
     }
 
+    /** Loads one entry at a time, because {@link Properties} reports neither line numbers nor duplicates. */
     static FileContents read(String text) throws UnfitFileException {
-        Listed listed = new Listed();
-        try {
-            listed.load(new StringReader(text));
-        } catch (IllegalArgumentException e) {
-            throw new UnfitFileException(Fault.SYNTAX, 1, 1, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         EntryCollector entries = new EntryCollector();
-        for (FileEntry entry : listed.entries) {
-            entries.add(entry);
+        StringBuilder entry = new StringBuilder();
+        int number = 0;
+        int first = 0;
+        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+            String line = lines.next();
+            number++;
+            if (entry.isEmpty() && NO_ENTRY.matcher(line).matches()) {
+                continue;
+            }
+            first = entry.isEmpty() ? number : first;
+            entry.append(line).append('\n');
+            if (!isContinued(line) || !lines.hasNext()) {
+                load(entry.toString(), first, entries);
+                entry.setLength(0);
+            }
         }
         return entries.contents();
     }
 
-    /** Java keeps only the last of two that have the same name. */
-    private static final class Listed extends Properties {
-        private static final long serialVersionUID = 1;
+    private static boolean isContinued(String line) {
+        int end = line.length();
+        while (end > 0 && line.charAt(end - 1) == '\\') {
+            end--;
+        }
+        return (line.length() - end) % 2 == 1;
+    }
 
-        private final transient List<FileEntry> entries = new ArrayList<>();
-
-        @Override
-        public synchronized Object put(Object name, Object value) {
-            entries.add(new FileEntry((String) name, (String) value));
-            return value;
+    private static void load(String entry, int line, EntryCollector entries) throws UnfitFileException {
+        Properties loaded = new Properties();
+        try {
+            loaded.load(new StringReader(entry));
+        } catch (IllegalArgumentException _) {
+            throw new UnfitFileException(Fault.ESCAPE, line);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (String name : loaded.stringPropertyNames()) {
+            entries.add(new FileEntry(name, loaded.getProperty(name, "")), line);
+            if (WINDOWS_PATH.matcher(entry).find()) {
+                entries.lose(Loss.ESCAPES, name);
+            }
         }
     }
 }

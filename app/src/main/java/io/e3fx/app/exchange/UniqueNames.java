@@ -40,6 +40,11 @@ final class UniqueNames implements AutoCloseable {
         this.separator = separator;
     }
 
+    /** The underscore, or a hyphen where an underscore would separate directories. */
+    static char filler(FileFormat format, char separator) {
+        return format.isTree() && separator == '_' ? '-' : '_';
+    }
+
     /**
      * Adds the name that the next key wants.
      *
@@ -64,7 +69,7 @@ final class UniqueNames implements AutoCloseable {
 
     private void add(String name, long rank, Bytes mark) {
         int end = name.length();
-        while (end > 0 && name.charAt(end - 1) == '_') {
+        while (end > 0 && name.charAt(end - 1) == filler(format, separator)) {
             end--;
         }
         // Some file systems ignore case.

@@ -1,8 +1,5 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,9 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.StreamDataWriter;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.emitter.Emitter;
@@ -25,12 +20,6 @@ import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.StreamEndEvent;
 import org.snakeyaml.engine.v2.events.StreamStartEvent;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
@@ -38,9 +27,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * {@code no} or {@code 0123} for something else than a text. Stateless.
  */
 final class YamlFile {
-
-    private static final Tag BINARY = new Tag("tag:yaml.org,2002:binary");
-    private static final String MERGE = "<<";
 
     /** What needs no quotes as a name, unless it is a word that YAML knows. */
     private static final Pattern PLAIN_NAME =
@@ -97,7 +83,7 @@ final class YamlFile {
                 String text = value.text();
                 scalar(Tag.STR, text, isBlock(text) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
             } else {
-                scalar(BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
+                scalar(Tag.BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
             }
         }
 
@@ -126,60 +112,5 @@ final class YamlFile {
                 && value.indexOf('\r') < 0
                 && !Character.isWhitespace(value.charAt(0))
                 && value.lines().allMatch(line -> LINE.matcher(line).matches());
-    }
-
-    /** Reads names and what stands behind them. A number or a truth value is the text that stands there. */
-    static FileContents read(String text, char separator) throws UnfitFileException {
-        Syntax.check(Format.YAML, text);
-        LoadSettings settings =
-                LoadSettings.builder().setCodePointLimit(FileLimits.MOST_BYTES).build();
-        Optional<Node> root;
-        try {
-            root = new Compose(settings).composeString(text);
-        } catch (MarkedYamlEngineException e) {
-            // Several documents.
-            throw new UnfitFileException(Fault.SYNTAX, 1, 1, String.valueOf(e.getProblem()));
-        } catch (YamlEngineException _) {
-            // So many references that it would unfold without end.
-            throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        }
-        EntryCollector entries = new EntryCollector();
-        if (root.isPresent() && root.get() instanceof MappingNode names) {
-            read(names, "", separator, entries);
-            return entries.contents();
-        }
-        throw new UnfitFileException(Fault.NO_NAMES);
-    }
-
-    private static void read(MappingNode names, String above, char separator, EntryCollector entries)
-            throws UnfitFileException {
-        if (above.chars().filter(c -> c == separator).count() > Formats.DEEPEST) {
-            // A reference to what it is in.
-            throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        }
-        for (NodeTuple tuple : names.getValue()) {
-            int line = tuple.getKeyNode()
-                    .getStartMark()
-                    .map(mark -> mark.getLine() + 1)
-                    .orElse(0);
-            if (!(tuple.getKeyNode() instanceof ScalarNode name)) {
-                throw new UnfitFileException(Fault.NO_NAME, line);
-            }
-            if (name.getValue().equals(MERGE) && name.getScalarStyle() == ScalarStyle.PLAIN) {
-                throw new UnfitFileException(Fault.MERGE_KEY, line);
-            }
-            String whole = above + name.getValue();
-            switch (tuple.getValueNode()) {
-                case MappingNode inside when inside.getValue().isEmpty() -> entries.lose(Loss.EMPTY_DIRECTORY, whole);
-                case MappingNode inside -> read(inside, whole + separator, separator, entries);
-                case ScalarNode value when value.getTag().equals(Tag.NULL) -> entries.lose(Loss.NO_VALUE, whole);
-                case ScalarNode value
-                when value.getTag().equals(BINARY) ->
-                    entries.add(new FileEntry(
-                            Bytes.of(whole), JsonFile.bytes(value.getValue().replaceAll("\\s", ""), whole)));
-                case ScalarNode value -> entries.add(new FileEntry(whole, value.getValue()));
-                default -> entries.lose(Loss.LIST, whole);
-            }
-        }
     }
 }

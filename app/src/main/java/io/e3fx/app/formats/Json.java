@@ -49,6 +49,7 @@ final class Json implements FormatRules {
     /** Jackson's hints for programmers help nobody here. */
     private static String message(String original) {
         return original.replaceAll(" *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
+                .replaceAll(" \\(not recognized as one since .*|: enable `.*", "")
                 .replaceAll(" {2,}", " ")
                 .strip();
     }

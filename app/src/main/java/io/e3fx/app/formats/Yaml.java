@@ -25,6 +25,7 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -66,10 +67,21 @@ final class Yaml implements FormatRules {
             }
             return new FormatCheck.Valid();
         } catch (MarkedYamlEngineException failure) {
-            return failure.getProblemMark()
+            String problem = String.valueOf(failure.getProblem());
+            // A missing colon or closing quote is noticed lines later; the context marks where the token starts.
+            boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
+            return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
                     .map(mark -> new FormatCheck.Invalid(
-                            mark.getLine() + 1, mark.getColumn() + 1, String.valueOf(failure.getProblem())))
-                    .orElseGet(() -> new FormatCheck.Invalid(1, 1, failure.getProblem()));
+                            mark.getLine() + 1,
+                            mark.getColumn() + 1,
+                            isUnfinished ? problem + " " + failure.getContext() : problem))
+                    .orElseGet(() -> new FormatCheck.Invalid(1, 1, problem));
+        } catch (ReaderException failure) {
+            String before = value.substring(0, Math.max(0, value.indexOf(failure.getCodePoint())));
+            return new FormatCheck.Invalid(
+                    (int) (before + '?').lines().count(),
+                    before.length() - before.lastIndexOf('\n'),
+                    String.valueOf(failure.getMessage()));
         } catch (YamlEngineException failure) {
             return new FormatCheck.Invalid(1, 1, String.valueOf(failure.getMessage()));
         }

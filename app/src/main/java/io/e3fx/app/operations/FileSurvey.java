@@ -1,5 +1,6 @@
 package io.e3fx.app.operations;
 
+import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.operations.LocalFiles.Content;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Subtree;
@@ -87,6 +88,10 @@ public final class FileSurvey {
             return;
         }
         count++;
+        if (depth > 0 && UserFiles.isMetadata(file.getFileName().toString())) {
+            leftOut.add(key.bytes().text().substring(1));
+            return;
+        }
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case Content.Text(String text) -> {

@@ -1,5 +1,6 @@
 package io.e3fx.app.operations;
 
+import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
@@ -91,6 +92,10 @@ public final class OutgoingFiles {
     /** A name that a file can have on every system, for something that is called so. */
     public static String fileName(String called) {
         String name = called.replaceAll(UNFIT, "_");
+        if (UserFiles.isMetadata(name)) {
+            // An import would skip it.
+            return name + "_";
+        }
         return name.isBlank() || name.matches("\\.{1,2}") ? "_" : name;
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param kind whether the originals go
  * @param items directories before what goes into them
  * @param readAt when it was read, for times to live
- * @param leftOut files that can not become values: too large, no text, not readable
+ * @param leftOut skipped files: too large, binary, unreadable, or metadata such as {@code .git}
  */
 public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
 

@@ -7,6 +7,8 @@ import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.connect.PasswordDialog;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.ApiSearch;
@@ -139,9 +141,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 .run(
                         () -> {
                             try {
-                                return new Taken(ConnectionsJson.parse(Files.readString(file)), "");
-                            } catch (IOException | IllegalArgumentException wrong) {
-                                return new Taken(List.of(), String.valueOf(wrong.getMessage()));
+                                return new Taken(ConnectionsJson.parse(UserFiles.text(file)), "");
+                            } catch (UnfitFileException unfit) {
+                                return new Taken(List.of(), text("file.fault." + unfit.fault(), unfit.facts()));
                             }
                         },
                         taken -> {

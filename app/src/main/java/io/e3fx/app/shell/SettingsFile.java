@@ -1,5 +1,7 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,9 +51,9 @@ public final class SettingsFile {
     /** What was saved last. */
     public synchronized Loaded load() {
         try {
-            Settings found = Files.exists(file) ? SettingsJson.parse(Files.readString(file)) : Settings.defaults();
+            Settings found = Files.exists(file) ? SettingsJson.parse(UserFiles.text(file)) : Settings.defaults();
             return new Loaded(found, Optional.empty());
-        } catch (IOException | IllegalArgumentException _) {
+        } catch (IOException | UnfitFileException | IllegalArgumentException _) {
             return new Loaded(Settings.defaults(), Optional.of(keepDamaged()));
         }
     }

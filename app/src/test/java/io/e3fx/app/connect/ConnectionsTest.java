@@ -3,10 +3,18 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
+import io.e3fx.app.files.UserFiles;
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.tls.TlsFiles;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionsTest {
 
@@ -33,10 +41,74 @@ class ConnectionsTest {
     }
 
     @Test
-    void aFileIsReadAsItWasWritten() throws IOException {
+    void aFileIsReadAsItWasWritten() throws Exception {
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(A, B)))).containsExactly(A, B);
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of()))).isEmpty();
-        assertThatThrownBy(() -> ConnectionsJson.parse("{}")).isInstanceOf(IOException.class);
+        List<Connection> unfinished = List.of(connection("no address yet", ""));
+        assertThat(ConnectionsJson.parse(ConnectionsJson.render(unfinished))).isEqualTo(unfinished);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileMayBeSavedOnWindows(String charset) throws Exception {
+        String text = """
+                \uFEFF{"connections":[\r
+                 {"name":"Main shop","group":"Shop","kind":"production","addresses":"http://127.0.0.1:2379","readOnly":true}\r
+                ]}\r
+                """;
+        assertThat(ConnectionsJson.parse(UserFiles.text(text.getBytes(charset))))
+                .singleElement()
+                .satisfies(shop -> {
+                    assertThat(shop.name()).isEqualTo("Main shop");
+                    assertThat(shop.form().cautions()).containsOnly(WriteCaution.PRODUCTION, WriteCaution.READ_ONLY);
+                });
+    }
+
+    @Test
+    void invalidValuesAreRejectedWithTheAllowedOnes() {
+        assertRejected(
+                """
+                {"connections":[{"name":"p","kind":"prod","readOnly":"true","addresses":["http://127.0.0.1:1"]}]}
+                """,
+                Fault.INVALID_FIELDS,
+                "p",
+                "kind: \"other\" | \"development\" | \"test\" | \"production\"; readOnly: true | false; addresses: \"\u2026\"");
+    }
+
+    @Test
+    void aMisspelledFieldIsRejected() {
+        assertRejected("{\"connections\":[{},{\"readonly\":true}]}", Fault.UNKNOWN_FIELDS, "#2", "readonly");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "[]", "{\"connections\":{}}", "{\"connections\":[\"http://a:1\"]}"})
+    void otherJsonIsRejected(String text) {
+        assertRejected(text, Fault.NO_CONNECTIONS);
+    }
+
+    @Test
+    void aSyntaxErrorHasItsLine() {
+        assertRejected("{\"connections\":[\n{},\n]}", Fault.SYNTAX, 3);
+    }
+
+    @Test
+    void inTheSettingsAnUnknownValueCountsAsTheSafestOne() throws Exception {
+        ConnectForm form = ConnectionsJson.connection(
+                        JsonObject.parse("{\"kind\":\"prod\",\"readOnly\":\"true\",\"check\":\"no\"}"))
+                .form();
+        assertThat(form.cautions()).containsOnly(WriteCaution.PRODUCTION, WriteCaution.READ_ONLY);
+        assertThat(form.files().check()).isEqualTo(TlsFiles.Check.ON);
+        assertThat(ConnectionsJson.connection(JsonObject.EMPTY).form().cautions())
+                .isEmpty();
+    }
+
+    /** The facts begin with these. */
+    private static void assertRejected(String text, Fault fault, Object... facts) {
+        assertThatThrownBy(() -> ConnectionsJson.parse(text))
+                .isInstanceOfSatisfying(UnfitFileException.class, unfit -> {
+                    assertThat(unfit.fault()).isEqualTo(fault);
+                    assertThat(Arrays.copyOf(unfit.facts(), facts.length)).isEqualTo(facts);
+                });
     }
 
     private static Connection connection(String name, String address) {
@@ -44,7 +116,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void theV2AndV3TabsOfOneClusterAndUserAreMerged() throws IOException {
+    void theV2AndV3TabsOfOneClusterAndUserAreMerged() throws Exception {
         List<Connection> stored = ConnectionsJson.parse("""
                 {"connections":[
                   {"name":"Orders","kind":"production","colour":"red","api":"v2","addresses":"http://a:1"},

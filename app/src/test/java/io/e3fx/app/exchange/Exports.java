@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
@@ -9,19 +10,22 @@ import java.util.Optional;
 /** Exports of given entries. */
 final class Exports {
 
-    private static final Key DIRECTORY = Key.of("/d");
-
     private Exports() {}
 
     /** The entries are the keys of one directory, in any order. */
     static Export of(List<FileEntry> entries, FileFormat format) {
-        try (ExportSource source = new ExportSource(List.of(DIRECTORY), '/', true, _ -> {})) {
+        return of(entries, format, '/');
+    }
+
+    static Export of(List<FileEntry> entries, FileFormat format, char separator) {
+        Key directory = Key.of(Bytes.of(separator + "d"), separator);
+        try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
             for (FileEntry entry : entries) {
-                Key key = Key.of(DIRECTORY.prefix().concat(entry.name()), '/');
+                Key key = Key.of(directory.prefix().concat(entry.name()), separator);
                 source.key(new KeyNode(
                         key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), List.of(), 1, 1));
             }
-            return FormatFitting.fit(source, format, '/');
+            return FormatFitting.fit(source, format, separator);
         }
     }
 

@@ -3,16 +3,24 @@ package io.e3fx.app.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.e3fx.app.exchange.UnfitFileException.Fault;
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.files.UnfitFileException.Fault;
+import io.e3fx.app.formats.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +40,7 @@ class KeyFilesTest {
                 .isThrownBy(() -> KeyFiles.read(name, bytes, '/'))
                 .satisfies(refused -> {
                     assertThat(refused.fault()).isEqualTo(fault);
-                    assertThat(refused.facts()).startsWith(facts);
+                    assertThat(Arrays.copyOf(refused.facts(), facts.length)).isEqualTo(facts);
                 });
     }
 
@@ -56,7 +64,7 @@ class KeyFilesTest {
     @CsvSource({"windows-1252,Zürich", "GBK,苏黎世", "Shift_JIS,チューリッヒ"})
     void anotherCodePageIsRefusedWithTheLine(String charset, String city) {
         byte[] bytes = TABLE.replace("Zürich", city).getBytes(Charset.forName(charset));
-        assertRefused("t.csv", bytes, Fault.ENCODING, 2L);
+        assertRefused("t.csv", bytes, Fault.ENCODING, 2);
     }
 
     @Test
@@ -68,6 +76,7 @@ class KeyFilesTest {
     @ValueSource(
             strings = {
                 "sep=;\nkey;value;ttl\ncity;Zürich;\nport;0123;60,\n",
+                "key, value, ttl\ncity, \"Zürich\",\nport, 0123, 60\n",
                 "Our keys\n\nTTL\tKey\tValue\n\tcity\tZürich\n60.0\tport\t0123\n\n",
                 "\"key\",\"value\",\"ttl\"\n\"city\",\"Zürich\",\"\"\n\"port\",\"0123\",6E+01\n"
             })
@@ -86,7 +95,9 @@ class KeyFilesTest {
         assertRefused("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
         assertRefused("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
         assertRefused("t.csv", "key,value,ttl\na,b,soon\n", Fault.TIME, 2, "soon");
-        assertRefused("t.csv", "key,value\na,1\na,2\n", Fault.TWICE, "a");
+        assertRefused("t.csv", "key,value\na,1\na,2\n", Fault.TWICE, "a", 3);
+        assertRefused("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);
+        assertRefused("t.csv", "key,value,encoding\na,ff,hex\n", Fault.VALUE_ENCODING, 2, "hex");
     }
 
     @Test
@@ -117,9 +128,9 @@ class KeyFilesTest {
                         new FileEntry("D", "#fff"),
                         new FileEntry("E", ""),
                         new FileEntry("F", "two\nlines"));
-        assertRefused(".env", "A=1\nB\n", Fault.NO_NAME, 2L);
-        assertRefused(".env", "A=1\nB='x\n", Fault.UNCLOSED, 2L);
-        assertRefused(".env", "A='x'y\n", Fault.UNCLOSED, 1L);
+        assertRefused(".env", "A=1\nB\n", Fault.NO_NAME, 2);
+        assertRefused(".env", "A=1\nB='x\n", Fault.UNCLOSED, 2);
+        assertRefused(".env", "A='x'y\n", Fault.UNCLOSED, 1);
     }
 
     @Test
@@ -150,9 +161,8 @@ class KeyFilesTest {
                         Loss.LIST, List.of("list"),
                         Loss.EMPTY_DIRECTORY, List.of("empty")));
         assertRefused("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
-        assertRefused("x.yaml", "a: &d {x: 1}\nb:\n  <<: *d\n", Fault.MERGE_KEY, 3);
         assertRefused("x.yaml", "- a\n", Fault.NO_NAMES);
-        assertRefused("x.yaml", "a: 1\na: 2\n", Fault.TWICE, "a");
+        assertRefused("x.yaml", "a: 1\na: 2\n", Fault.TWICE, "a", 2);
     }
 
     @Test
@@ -162,7 +172,14 @@ class KeyFilesTest {
             text.append("a%d: &a%d {x: *a%d, y: *a%d}\n".formatted(i, i, i - 1, i - 1));
         }
         assertRefused("x.yaml", text.toString(), Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        assertRefused("x.yaml", "a: &a\n  b: *a\n", Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        assertRefused("x.yaml", "a: &a\n  b: *a\n", Fault.RECURSIVE, 1);
+        assertRefused("x.yaml", "x: 1\na: &a\n  <<: *a\n", Fault.RECURSIVE, 2);
+        assertRefused(
+                "x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        assertRefused("x.yaml", "a: &a\n  !!merge <<: *a\n", Fault.RECURSIVE, 1);
+        String merges = text.toString().replaceAll("\\{x: (\\*\\w+), y: \\*\\w+}", "{<<: [$1, $1]}");
+        assertRefused("x.yaml", merges, Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        assertRefused("x.yaml", "{a: ".repeat(201) + "}".repeat(201), Fault.TOO_DEEP, Formats.DEEPEST);
     }
 
     @Test
@@ -178,16 +195,177 @@ class KeyFilesTest {
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
                         new Losses(Map.of(Loss.TIME, List.of("/c")), Map.of(Loss.TIME, 1))));
-        assertRefused("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, "key");
+        assertRefused("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, 1);
         assertRefused("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
+        assertRefused("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
         assertRefused("x.json", "[1]", Fault.NO_NAMES);
     }
 
     @Test
     void propertiesAreNotReadTwice() {
-        assertRefused("x.properties", "a=1\na=2\n", Fault.TWICE, "a");
-        assertRefused("x.properties", "a=\\u00\n", Fault.SYNTAX, 1);
+        assertRefused("x.properties", "a=1\na=2\n", Fault.TWICE, "a", 2);
+        assertRefused("x.properties", "a=\\u00\n", Fault.ESCAPE, 1);
         assertRefused("x.conf", "a 1\n", Fault.UNKNOWN, "x.conf");
+    }
+
+    @Test
+    void base64InOurCsvMayStartLikeAFormula() throws Exception {
+        String table = "\uFEFFkey,value,ttl,encoding\n\"k\",\"'+AAA\",,base64\n\"z\",\"1\",,\n";
+        assertThat(read("own-export.csv", table).entries())
+                .containsExactly(
+                        new FileEntry(Bytes.of("k"), Bytes.of(new byte[] {(byte) 0xf8, 0, 0})),
+                        new FileEntry("z", "1"));
+    }
+
+    @Test
+    void aKeyOfWhitespaceIsNotABlankRow() throws Exception {
+        assertThat(read("t.csv", "key,value\n\" \",\"\"\n , \n\"\",\"\"\n").entries())
+                .containsExactly(new FileEntry(" ", ""));
+    }
+
+    @Test
+    void aCommentIsNotTheValueOfAnEmptyVariable() throws Exception {
+        assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
+                        .entries())
+                .containsExactly(new FileEntry("PASSWORD", ""), new FileEntry("PORT", "80"));
+        assertRefused(".env", "A='1\n2'\n\nA=3\n", Fault.TWICE, "A", 4);
+    }
+
+    @Test
+    void backslashesThatAreReadAsEscapesAreReported() throws Exception {
+        FileContents variables = read("windows-path.env", """
+                DIR="C:\\new\\temp"
+                DOUBLED="C:\\\\new"
+                SINGLE='C:\\new'
+                """);
+        assertThat(variables.entries())
+                .containsExactly(
+                        new FileEntry("DIR", "C:\new\temp"),
+                        new FileEntry("DOUBLED", "C:\\new"),
+                        new FileEntry("SINGLE", "C:\\new"));
+        assertThat(variables.losses().names()).isEqualTo(Map.of(Loss.ESCAPES, List.of("DIR")));
+        assertThat(read("x.properties", "dir=C:\\data\ndoubled=C:\\\\data\n")
+                        .losses()
+                        .names())
+                .isEqualTo(Map.of(Loss.ESCAPES, List.of("dir")));
+    }
+
+    @Test
+    void propertiesAreReadByLogicalLines() throws Exception {
+        assertThat(read("x.properties", "# comment \\\na=1\\\n  # 2\n\nb=\\\\\nc 3\\")
+                        .entries())
+                .containsExactly(new FileEntry("a", "1# 2"), new FileEntry("b", "\\"), new FileEntry("c", "3"));
+        assertRefused("path.properties", "a=1\nb=2\ndir=C:\\users\\me\n", Fault.ESCAPE, 3);
+    }
+
+    @Test
+    void everySpellingOfYamlNullHasNoValue() throws Exception {
+        FileContents read = read("nulls.yaml", "a: ~\nb: null\nc:\nd: Null\ne: NULL\nf: '~'\ng: !!str Null\n");
+        assertThat(read.entries()).containsExactly(new FileEntry("f", "~"), new FileEntry("g", "Null"));
+        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("a", "b", "c", "d", "e")));
+    }
+
+    @Test
+    void aSecondYamlDocumentIsRejectedWithItsLine() {
+        assertRefused("two-documents.yaml", "server:\n  port: 8080\n---\nserver:\n  port: 80\n", Fault.DOCUMENTS, 3);
+    }
+
+    @Test
+    void aYamlAnchorMayHaveManyAliases() throws Exception {
+        String aliases =
+                IntStream.range(0, 60).mapToObj(i -> "s" + i + ": *b\n").collect(Collectors.joining());
+        assertThat(read("aliases.yaml", "base: &b {x: 1}\n" + aliases).entries())
+                .hasSize(61)
+                .endsWith(new FileEntry("s59/x", "1"));
+    }
+
+    @Test
+    void yamlMergeKeysAreApplied() throws Exception {
+        assertThat(read("merge.yaml", "default: &d\n  pool: 5\n  host: a\nprod:\n  <<: *d\n  host: b\n")
+                        .entries())
+                .containsExactly(
+                        new FileEntry("default/pool", "5"),
+                        new FileEntry("default/host", "a"),
+                        new FileEntry("prod/pool", "5"),
+                        new FileEntry("prod/host", "b"));
+        assertRefused("x.yaml", "a: 1\nb:\n  <<: text\n", Fault.MERGE_KEY, 3);
+        assertRefused("x.yaml", "<<: {b: 1}\na: 1\na: 2\n", Fault.TWICE, "a", 3);
+    }
+
+    @Test
+    void aYamlMergeIsShallowAndPrefersOwnNamesThenEarlierSources() throws Exception {
+        String text = """
+                db: {port: 1}
+                <<: [{a: first, <<: {c: nested}}, {a: second, b: second, db: {host: h}}]
+                "<<": quoted
+                """;
+        assertThat(read("x.yaml", text).entries())
+                .containsExactlyInAnyOrder(
+                        new FileEntry("db/port", "1"),
+                        new FileEntry("a", "first"),
+                        new FileEntry("b", "second"),
+                        new FileEntry("c", "nested"),
+                        new FileEntry("<<", "quoted"));
+    }
+
+    @Test
+    void anEmptyResultOfEtcdctlHasNoKeys() throws Exception {
+        String text = """
+                {"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":1,"raft_term":2}}
+                """;
+        assertThat(read("etcdctl-nothing-found.json", text))
+                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "\"2\""})
+    void aLimitedResultOfEtcdctlIsReported(String count) throws Exception {
+        FileContents read = read("etcdctl-limit.json", """
+                {"header":{"revision":3},"kvs":[{"key":"L2E=","value":"MQ=="}],"more":true,"count":%s}
+                """.formatted(count));
+        assertThat(read.entries()).containsExactly(new FileEntry("/a", "1"));
+        assertThat(read.losses()).isEqualTo(new Losses(Map.of(Loss.PARTIAL, List.of("1")), Map.of(Loss.PARTIAL, 2)));
+    }
+
+    @Test
+    void namesThatEtcdUsesDoNotDecideTheFormat() throws Exception {
+        FileContents read = read("own-kvs.json", "{\"name\":\"shop\",\"kvs\":[],\"port\":80}");
+        assertThat(read.entries()).containsExactly(new FileEntry("name", "shop"), new FileEntry("port", "80"));
+        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.LIST, List.of("kvs")));
+        assertThat(read("x.json", "{\"header\":{\"revision\":\"1\"}}").entries())
+                .containsExactly(new FileEntry("header/revision", "1"));
+        assertThat(read("x.json", "{\"action\":\"get\",\"node\":{\"dir\":\"true\"}}")
+                        .entries())
+                .hasSize(2);
+    }
+
+    @Test
+    void otherFormatsAreRejectedByName() {
+        assertRefused("v2-listing.json", """
+                {"action":"get","node":{"key":"/app","dir":true,
+                 "nodes":[{"key":"/app/a","value":"1","modifiedIndex":4,"createdIndex":4}],"modifiedIndex":4,"createdIndex":4}}
+                """, Fault.V2_RESPONSE);
+        assertRefused("consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
+        assertRefused("etcdctl-plain.txt", "/app/a\n1\n/app/b\n2\n", Fault.UNKNOWN, "etcdctl-plain.txt");
+    }
+
+    @Test
+    void aFolderImportSkipsMetadataAndReportsIt(@TempDir Path folder) throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve(".git")).resolve("HEAD"), "ref");
+        Files.writeString(Files.createDirectory(folder.resolve("d")).resolve(".DS_Store"), "");
+        Files.writeString(folder.resolve(".gitignore"), "\uFEFFx\r\n");
+        FileContents read = KeyFiles.read(folder, '/');
+        assertThat(read.entries()).containsExactly(new FileEntry(".gitignore", "\uFEFFx\r\n"));
+        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.METADATA, List.of(".git", "d/.DS_Store")));
+    }
+
+    @Test
+    void aDeepFolderExportCanBeImported(@TempDir Path home) throws Exception {
+        List<FileEntry> deep = List.of(new FileEntry("d/".repeat(20) + "k", "v"));
+        try (Export export = Exports.of(deep, FileFormat.FOLDER)) {
+            export.write(home.resolve("keys"), _ -> {});
+        }
+        assertThat(KeyFiles.read(home.resolve("keys"), '/').entries()).isEqualTo(deep);
     }
 
     @Test

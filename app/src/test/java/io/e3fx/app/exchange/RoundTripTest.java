@@ -3,6 +3,7 @@ package io.e3fx.app.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -99,20 +100,74 @@ class RoundTripTest {
             "22:22",
             "x\n  y\n",
             "x \ny\n",
-            "\uff1d1");
+            "\uff1d1",
+            "Null",
+            "C:\\new\\temp",
+            "😀x".repeat(400));
 
     private static final List<String> NAMES = List.of(
-            "a", "b", "A", "no", "null", "0123", "db", "host", "", "=x", "-1", "x y", "#", "!", "a:b", "ü", "漢", "..",
-            ".", "<<", "'", "\"", "\\", "a=b", "_", "key", "value");
+            "a",
+            "b",
+            "A",
+            "no",
+            "null",
+            "0123",
+            "db",
+            "host",
+            "",
+            "=x",
+            "-1",
+            "x y",
+            "#",
+            "!",
+            "a:b",
+            "ü",
+            "漢",
+            "..",
+            ".",
+            "<<",
+            "'",
+            "\"",
+            "\\",
+            "a=b",
+            "_",
+            "key",
+            "value",
+            " ",
+            "~",
+            "Null",
+            "kvs",
+            "header",
+            "revision",
+            "count",
+            "action",
+            "node",
+            ".git",
+            ".DS_Store",
+            "a\nb",
+            "a,b",
+            "a;b",
+            "\t",
+            "😀");
 
-    private static List<FileEntry> entries(Random random) {
+    /** The slash for every second seed, and all separators in turn for the others. */
+    private static char separator(int seed) {
+        return seed % 2 == 0 ? '/' : Key.SEPARATORS.charAt(seed / 2 % Key.SEPARATORS.length());
+    }
+
+    private static List<FileEntry> entries(int seed) {
+        Random random = new Random(seed);
         Map<String, FileEntry> entries = new LinkedHashMap<>();
         int count = 1 + random.nextInt(5);
         for (int i = 0; i < count; i++) {
-            String name = join(random, NAMES, 1 + random.nextInt(3), "/");
+            String name = join(random, NAMES, 1 + random.nextInt(3), String.valueOf(separator(seed)));
             Bytes value = Bytes.of(join(random, AWKWARD, random.nextInt(4), ""));
             if (random.nextInt(8) == 0) {
-                value = value.concat(Bytes.of(new byte[] {(byte) 0xff, 0, (byte) random.nextInt()}));
+                byte[] binary = new byte[1 + random.nextInt(6)];
+                random.nextBytes(binary);
+                // In base64, 0xf8 starts with "+", as a spreadsheet formula does.
+                binary[0] = (byte) (0xf8 + random.nextInt(8));
+                value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
             }
             Optional<Duration> ttl = random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
             if (!name.isEmpty()) {
@@ -130,20 +185,19 @@ class RoundTripTest {
     @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
     void aFileHasWhatWasWritten(FileFormat format) throws Exception {
         for (int seed = 0; seed < RUNS; seed++) {
-            List<FileEntry> entries = entries(new Random(seed));
-            Export export = Exports.of(entries, format);
+            List<FileEntry> entries = entries(seed);
+            Export export = Exports.of(entries, format, separator(seed));
             FileContents fitted = Exports.contents(export);
             StringWriter out = new StringWriter();
             export.write(out, () -> false, _ -> {});
             String text = out.toString();
-            FileContents read = KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), '/');
+            FileContents read =
+                    KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), separator(seed));
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
                     .isEqualTo(sorted(withTimes(fitted.entries(), format)));
             assertThat(read.losses()).isEqualTo(Losses.NONE);
-            int left =
-                    fitted.losses().names().getOrDefault(Loss.BYTES, List.of()).size();
-            assertThat(fitted.entries()).hasSize(entries.size() - left);
+            assertOnlyReportedLosses(entries, fitted, format, seed);
         }
     }
 
@@ -151,13 +205,39 @@ class RoundTripTest {
     void aFolderHasWhatWasWritten(@TempDir Path home) throws Exception {
         for (int seed = 0; seed < RUNS / 4; seed++) {
             Path folder = home.resolve("f" + seed);
-            Export export = Exports.of(entries(new Random(seed)), FileFormat.FOLDER);
+            List<FileEntry> entries = entries(seed);
+            Export export = Exports.of(entries, FileFormat.FOLDER, separator(seed));
             FileContents fitted = Exports.contents(export);
+            // An empty part would make the path absolute.
+            assertThat(fitted.entries())
+                    .as("seed %d", seed)
+                    .allSatisfy(entry -> assertThat(entry.name()
+                                    .text()
+                                    .replace(export.separator(), '/')
+                                    .split("/", -1))
+                            .doesNotContain("", ".", ".."));
             export.write(folder, _ -> {});
-            assertThat(sorted(KeyFiles.read(folder, '/').entries()))
+            assertThat(sorted(KeyFiles.read(folder, separator(seed)).entries()))
                     .as("seed %d", seed)
                     .isEqualTo(sorted(withTimes(fitted.entries(), FileFormat.FOLDER)));
+            assertOnlyReportedLosses(entries, fitted, FileFormat.FOLDER, seed);
         }
+    }
+
+    /** Every key is exported with its name and value, or is reported as omitted or renamed. */
+    private static void assertOnlyReportedLosses(
+            List<FileEntry> entries, FileContents exported, FileFormat format, int seed) {
+        int omitted = exported.losses().count(Loss.BYTES);
+        assertThat(exported.entries()).as("seed %d", seed).hasSize(entries.size() - omitted);
+        assertThat(exported.entries())
+                .as("seed %d", seed)
+                .extracting(FileEntry::value)
+                .isSubsetOf(entries.stream().map(FileEntry::value).toList());
+        Bytes prefix = format == FileFormat.ETCDCTL ? Bytes.of(separator(seed) + "d" + separator(seed)) : Bytes.EMPTY;
+        assertThat(entries)
+                .as("seed %d", seed)
+                .filteredOn(entry -> !exported.entries().contains(entry.called(prefix.concat(entry.name()))))
+                .hasSize(omitted + exported.losses().count(Loss.RENAMED));
     }
 
     private static List<FileEntry> withTimes(List<FileEntry> entries, FileFormat format) {

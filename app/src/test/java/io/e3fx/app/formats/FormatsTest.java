@@ -60,6 +60,9 @@ class FormatsTest {
         "JSON, ' ', 1, 1",
         "YAML, 'a: 1\nb: [1', 2, 6",
         "YAML, 'a: *b', 1, 4",
+        "YAML, 'a: 1\nb: \"x\nc: 2\nd: 3', 2, 4",
+        "YAML, 'a: 1\nb\n\n\nc: 2', 2, 1",
+        "YAML, 'a: 1\nb: x\u001by', 2, 5",
         "XML, '<a>\n<b></a>', 2, 6"
     })
     void theFirstErrorHasItsLineAndColumn(Format format, String value, int line, int column) {

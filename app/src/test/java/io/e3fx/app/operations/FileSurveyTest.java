@@ -46,6 +46,15 @@ class FileSurveyTest {
     }
 
     @Test
+    void metadataInAFolderIsSkippedAndNamed() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
+        Files.writeString(folder.resolve("d/.DS_Store"), "");
+        TransferPlan plan = plan("d");
+        assertThat(plan.items()).extracting(TransferPlan.Item::target).containsExactly(Key.of("/t/d"));
+        assertThat(plan.leftOut()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
+    }
+
+    @Test
     void moreThanTheLimitAreNotRead() throws IOException {
         Files.createDirectory(folder.resolve("d"));
         for (int i = 0; i < 4; i++) {

@@ -110,6 +110,13 @@ class SettingsFileTest {
     }
 
     @Test
+    void settingsMayBeSavedWithAByteOrderMark() throws IOException {
+        Files.writeString(folder.resolve("settings.json"), "\uFEFF{\"recent\":[\"a\"]}\r\n");
+        assertThat(new SettingsFile(folder).load().settings().clusters().recent())
+                .containsExactly("a");
+    }
+
+    @Test
     void theLastUsedAddressComesFirstAndOnce() {
         KnownClusters settings =
                 KnownClusters.none().withRecent("a").withRecent("b").withRecent("a");

@@ -177,6 +177,15 @@ class TlsFilesTest {
                 .hasMessageContaining("server.pem");
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF", "windows-1252,Z\u00fcrich"})
+    void aCertificateMayBeSavedOnWindows(String charset, String start) throws IOException {
+        String text = start + Files.readString(file("ca")).replace("\n", "\r\n");
+        Path saved = Files.write(folder.resolve("ca.pem"), text.getBytes(charset));
+
+        assertThat(PemFiles.certificates(saved)).isEqualTo(PemFiles.certificates(file("ca")));
+    }
+
     @Test
     void aFileThatIsNotWhatItShouldBeIsNamed() throws IOException {
         Path text = Files.writeString(folder.resolve("text"), "nothing");

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.tls;
 
+import io.e3fx.launcher.client.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -142,7 +143,11 @@ final class PemFiles {
     private static List<Block> blocks(Path file) throws IOException {
         String text;
         try {
-            text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            byte[] bytes = Files.readAllBytes(file);
+            // The blocks are ASCII, and the comments around them may be in any encoding.
+            text = FileText.decode(bytes) instanceof FileText.Decoded(String decoded)
+                    ? decoded
+                    : new String(bytes, StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw new IOException(file + ": no such file", e);
         } catch (AccessDeniedException e) {

@@ -27,11 +27,13 @@ import org.testfx.util.WaitForAsyncUtils;
  * asked for them; TestFX asks on the thread of the test, and now and then that breaks the layout (TestFX issue 813).
  */
 public final class FxExtension extends ApplicationExtension {
+    /** Not shorter than the longest deadline of a test: a busy machine can take many seconds for the first frame. */
+    private static final long HUNG_MILLIS = 60_000;
 
     /** Runs the action on the FX thread and waits for its result. */
     public static <T> T onFx(Callable<T> action) {
         if (!Platform.isFxApplicationThread()) {
-            return WaitForAsyncUtils.waitForAsyncFx(10_000, action);
+            return WaitForAsyncUtils.waitForAsyncFx(HUNG_MILLIS, action);
         }
         try {
             return action.call();

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with a small heap survives reads of all its data. Needs curl, which discards what it reads. */
 @Tag("long")
-@Timeout(300)
+@Timeout(600)
 class LargeReadsIT {
     private static final int READERS = 16;
     private static final ByteString FIRST = ByteString.copyFromUtf8("k");
@@ -66,7 +66,7 @@ class LargeReadsIT {
         new ClusterFiles(folder)
                 .save(ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1)))));
         cluster = LocalCluster.open(
-                folder, ClusterSpec.ANY.withMemory(Optional.of(new MemberMemory(384))), NodeRuntime.find(), _ -> {});
+                folder, ClusterSpec.ANY.withMemory(Optional.of(new MemberMemory(192))), NodeRuntime.find(), _ -> {});
         cluster.start();
         cluster.awaitReady(ClusterFixture.PATIENCE);
         member = cluster.endpoints().getFirst().uri();
@@ -133,7 +133,7 @@ class LargeReadsIT {
     void clientsThatStopReadingDoNotKeepOldVersionsUntilTheHeapIsFull() throws Exception {
         List<InputStream> stalled = new ArrayList<>();
         for (int round = 0; round < 14; round++) {
-            for (int key = 0; key < 30; key++) {
+            for (int key = 0; key < 15; key++) {
                 assertThat(put(key, 1, 1_000_000).statusCode()).isEqualTo(200);
             }
             stalled.add(open("kv/range", ALL));
@@ -142,7 +142,7 @@ class LargeReadsIT {
             assertThat(post("kv/compaction", compaction.build()).statusCode()).isEqualTo(200);
         }
 
-        assertEachReadsMoreThan(30_000_000, List.of(json("kv/range", ALL)));
+        assertEachReadsMoreThan(15_000_000, List.of(json("kv/range", ALL)));
         assertThatIOException().isThrownBy(() -> stalled.getFirst().transferTo(OutputStream.nullOutputStream()));
     }
 

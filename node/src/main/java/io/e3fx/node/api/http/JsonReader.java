@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -170,9 +169,10 @@ final class JsonReader {
         ByteBuffer base64 = text[end] == '"'
                 ? ByteBuffer.wrap(text, start, end - start)
                 : ByteBuffer.wrap(parser.getString().getBytes(ISO_8859_1));
-        boolean isForUrls = IntStream.range(base64.position(), base64.limit())
-                .anyMatch(i -> base64.get(i) == '-' || base64.get(i) == '_');
-        Base64.Decoder decoder = isForUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
+        return decode(Base64.getDecoder(), base64.duplicate()).or(() -> decode(Base64.getUrlDecoder(), base64));
+    }
+
+    private static Optional<Object> decode(Base64.Decoder decoder, ByteBuffer base64) {
         try {
             ByteBuffer decoded = decoder.decode(base64);
             return Optional.of(

@@ -13,6 +13,7 @@ import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Lease;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javafx.scene.control.Labeled;
@@ -34,7 +35,9 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.tabTo("#new-value");
         driver.type("held");
         driver.tabTo("#new-ttl");
-        driver.type("10");
+        // The steps up to "Keep alive" have taken more than 10 s on a busy machine.
+        Duration ttl = Duration.ofSeconds(30);
+        driver.type(Long.toString(ttl.toSeconds()));
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await("its time", () -> timeLeft().matches("\\d+ s"));
         String first = timeLeft();
@@ -44,14 +47,17 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.await("the lease with its key", () -> leaseKeys().equals(List.of("/session/one")));
         driver.click("#leases-keep");
         driver.await("the mark", () -> driver.shows("Leases (1 kept alive)"));
-        Instant end = Instant.now().plusSeconds(11);
-        driver.await("more than its time is over", () -> Instant.now().isAfter(end));
+        Instant end = Instant.now().plus(ttl).plusSeconds(1);
+        driver.await(
+                "more than its time is over",
+                ttl.multipliedBy(3),
+                () -> Instant.now().isAfter(end));
         assertThat(driver.isInTree("/session/one")).isTrue();
         assertThat(get("/session/one")).isEqualTo("held");
         assertThat(timeLeft()).as("told anew with each renewal").matches("\\d+ s");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#leases-keep");
-        driver.await("it ends, and the tree is told", () -> !driver.isInTree("/session"));
+        driver.await("it ends, and the tree is told", ttl.multipliedBy(3), () -> !driver.isInTree("/session"));
         driver.await("and the pane", () -> driver.shows("No leases"));
     }
 

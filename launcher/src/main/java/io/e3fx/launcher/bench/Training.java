@@ -29,9 +29,12 @@ public record Training(Duration timePerLoad) {
         }
     }
 
-    private void send(Generator load) throws IOException, InterruptedException {
+    private void send(Generator load) throws InterruptedException {
         try (load) {
             var _ = load.ask(timePerLoad);
+        } catch (IOException _) {
+            // A busy machine may time a request out. That only shortens the training; a member that is down fails the
+            // next load.
         }
     }
 }

@@ -50,19 +50,17 @@ final class DisconnectWatch {
         Look begun = new Look(action);
         synchronized (lock) {
             look = begun;
+            endPoint.tryFillInterested(begun);
         }
-        endPoint.tryFillInterested(begun);
     }
 
     /** See {@link DisconnectNotice#stopLooking}. */
     void end() {
-        Look ended;
         synchronized (lock) {
-            ended = look;
-            look = null;
-        }
-        if (ended != null) {
-            endPoint.getFillInterest().onFail(new CancellationException("no longer looking"));
+            if (look != null) {
+                look = null;
+                endPoint.getFillInterest().onFail(new CancellationException("no longer looking"));
+            }
         }
     }
 
@@ -104,19 +102,19 @@ final class DisconnectWatch {
 
         @Override
         public void succeeded() {
-            boolean isGone;
             synchronized (lock) {
                 if (look != this) {
                     return;
                 }
-                isGone = !readAhead();
-                look = isGone ? null : this;
+                if (readAhead()) {
+                    // Under the lock: after end() this would take the place of the connection's own read, which closes
+                    // it.
+                    endPoint.tryFillInterested(this);
+                    return;
+                }
+                look = null;
             }
-            if (isGone) {
-                action.run();
-            } else {
-                endPoint.tryFillInterested(this);
-            }
+            action.run();
         }
 
         /** False at the end, and when too much has come. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of all our commands, in the shells themselves. */
 @Timeout(60)
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it runs POSIX shells")
 class CompletionTest {
 
     /** Offers are told one a line; zsh's own lists are caught where they are made. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.members.InjectedFault;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
@@ -112,4 +113,7 @@ public interface ClusterControl {
 
     /** What a member's process does; absent if there is no such member here. Does not wait. */
     Optional<NodeStatus> status(String member);
+
+    /** The injected faults of the members that run, whoever injected them. */
+    List<InjectedFault> faults();
 }

@@ -1,5 +1,7 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.members.InjectedFault;
+import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterException;
@@ -15,6 +17,7 @@ import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +29,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     /** How long the window waits for the last members when it could be used already. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final ClientLimits FAULT_LIMITS =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(3));
 
     private final Path folder;
     private final ClusterTexts texts;
@@ -259,6 +265,26 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             }
         }
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
+    }
+
+    @Override
+    public List<InjectedFault> faults() {
+        List<InjectedFault> faults = new ArrayList<>();
+        try {
+            for (MemberLayout member :
+                    current().map(running -> running.layout().members()).orElse(List.of())) {
+                if (status(member.name())
+                        .filter(NodeStatus.Running.class::isInstance)
+                        .isPresent()) {
+                    KnownCluster.faults(member, FAULT_LIMITS).stream()
+                            .flatMap(found -> found.faults().stream())
+                            .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return faults;
     }
 
     private Optional<LocalCluster> having(String member) {

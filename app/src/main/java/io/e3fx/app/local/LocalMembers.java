@@ -1,9 +1,11 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.members.InjectedFault;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.members.ProcessState;
 import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +24,11 @@ public record LocalMembers(LocalViewModel local, Runnable start) implements Memb
     @Override
     public Optional<String> failure(String name) {
         return local.failure(name);
+    }
+
+    @Override
+    public List<InjectedFault> faults() {
+        return local.faults();
     }
 
     @Override

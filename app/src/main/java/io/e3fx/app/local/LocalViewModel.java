@@ -2,6 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
+import io.e3fx.app.members.InjectedFault;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -11,6 +12,7 @@ import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +57,7 @@ public final class LocalViewModel implements AutoCloseable {
             new ReadOnlyObjectWrapper<>(ClusterControl.Origin.STARTED);
     private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
     private final Set<String> stopping = new HashSet<>();
+    private final LocalFaults faults;
     private int orders;
     private boolean standsStill;
     private boolean isLooking;
@@ -64,6 +67,7 @@ public final class LocalViewModel implements AutoCloseable {
     public LocalViewModel(ClusterControl control, Background background) {
         this.control = control;
         this.background = background;
+        this.faults = new LocalFaults(control::faults, background, InstantSource.system());
         this.events = new FxBatch<>(background.mailbox(), this::accept);
         lookForAddresses();
     }
@@ -228,6 +232,11 @@ public final class LocalViewModel implements AutoCloseable {
         return stopping.contains(member);
     }
 
+    /** The injected faults that were last seen. Poll it: a call may start a refresh. */
+    public List<InjectedFault> faults() {
+        return phase.get() == Phase.RUNNING ? faults.current() : List.of();
+    }
+
     /** Starts one member. */
     public void startMember(String member) {
         background.run(() -> control.start(member), this::say);
@@ -300,6 +309,7 @@ public final class LocalViewModel implements AutoCloseable {
     }
 
     private void accept(List<ClusterEvent> batch) {
+        faults.invalidate();
         StartProgress next = progress.get();
         for (ClusterEvent event : batch) {
             next = next.after(event);

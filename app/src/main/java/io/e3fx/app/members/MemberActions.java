@@ -1,6 +1,7 @@
 package io.e3fx.app.members;
 
 import io.e3fx.launcher.cluster.Order;
+import java.util.List;
 import java.util.Optional;
 
 /** What can be done to the members of a cluster that runs on this machine. Confined to the FX thread; never waits. */
@@ -11,6 +12,11 @@ public interface MemberActions {
 
     /** Why that member's process ended by itself or could not be started, and its log; absent when it did not. */
     Optional<String> failure(String name);
+
+    /** The injected faults that were last seen on the local members. Poll it: a call may start a refresh. */
+    default List<InjectedFault> faults() {
+        return List.of();
+    }
 
     /** Starts the member. */
     void start(String name);

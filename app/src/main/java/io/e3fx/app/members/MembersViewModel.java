@@ -5,6 +5,7 @@ import io.e3fx.app.session.MemberView;
 import io.e3fx.launcher.cluster.Order;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -34,6 +35,8 @@ public final class MembersViewModel {
     private final ReadOnlyObjectWrapper<ClusterView> cluster = new ReadOnlyObjectWrapper<>(ClusterView.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
+    private final ReadOnlyObjectWrapper<List<InjectedFault>> faults = new ReadOnlyObjectWrapper<>(List.of());
+
     /** Members on which these actions are possible. */
     public MembersViewModel(MemberActions actions) {
         this.actions = actions;
@@ -49,6 +52,11 @@ public final class MembersViewModel {
         return cards.getReadOnlyProperty();
     }
 
+    /** The injected faults of local members, as of the last poll. */
+    public ReadOnlyObjectProperty<List<InjectedFault>> faultsProperty() {
+        return faults.getReadOnlyProperty();
+    }
+
     /** Whether any member is on this machine, so that it can be started and stopped. */
     public boolean isLocal() {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
@@ -56,7 +64,12 @@ public final class MembersViewModel {
 
     /** Takes the newest round of questions. */
     public void accept(List<ClusterView> views) {
-        ClusterView newest = views.getLast();
+        faults.set(actions.faults());
+        ClusterView newest = views.getLast()
+                .withPartitioned(faults.get().stream()
+                        .filter(InjectedFault::isolates)
+                        .map(InjectedFault::member)
+                        .collect(Collectors.toSet()));
         cluster.set(newest);
         cards.set(newest.members().stream()
                 .map(member -> new Card(member, actions.process(member.name()), actions.failure(member.name())))

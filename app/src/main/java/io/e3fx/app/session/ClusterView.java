@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * All members as they were seen in one round of questions. Immutable.
@@ -72,11 +73,35 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return (int) members.stream().filter(member -> member.standing().isUp()).count();
     }
 
-    /** Whether enough members are in touch with the leader for writes. */
+    /** By how many Raft entries a member trails the one that is furthest ahead; absent if its index is unknown. */
+    public OptionalLong lag(MemberView member) {
+        return member.raftIndex().stream()
+                .map(own -> Math.max(0, raftIndex().orElse(own) - own))
+                .findFirst();
+    }
+
+    /** The members that count towards the quorum: all but the learners. */
+    public List<MemberView> voters() {
+        return members.stream().filter(member -> !member.isLearner()).toList();
+    }
+
+    /** Whether a majority of the voters is seen to be connected to the leader. */
     public boolean hasQuorum() {
-        long inTouch =
-                members.stream().filter(member -> member.standing().isInTouch()).count();
-        return inTouch > members.size() / 2;
+        long connected = voters().stream()
+                .filter(member -> member.standing().isInTouch())
+                .count();
+        return connected > voters().size() / 2;
+    }
+
+    /** Marks members that are known to be partitioned: without a leader, their responses alone do not show it. */
+    public ClusterView withPartitioned(Set<String> names) {
+        return new ClusterView(
+                members.stream()
+                        .map(member -> member.standing() == Standing.LEADERLESS && names.contains(member.name())
+                                ? member.with(Standing.ISOLATED)
+                                : member)
+                        .toList(),
+                problem);
     }
 
     /** The member at this endpoint; absent when none is known there. */

@@ -6,6 +6,7 @@ import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
@@ -244,7 +245,13 @@ final class MemberPoll implements Runnable {
                     newest.raftIndex().isPresent() ? newest.raftIndex() : stats.raftIndex(),
                     newest.etcdIndex(),
                     Optional.of(latency),
-                    Optional.empty());
+                    Optional.empty(),
+                    member.isLearner()
+                            || stats.value()
+                                    .status()
+                                    .filter(Maintenance.Status::isLearner)
+                                    .isPresent(),
+                    stats.value().status());
         } catch (EtcdException _) {
             return view(member, url, DOWN);
         }
@@ -284,7 +291,17 @@ final class MemberPoll implements Runnable {
     private static MemberView view(Member member, Optional<URI> url, Standing standing) {
         OptionalLong none = OptionalLong.empty();
         return new MemberView(
-                member.id(), name(member), url, standing, none, none, none, Optional.empty(), Optional.empty());
+                member.id(),
+                name(member),
+                url,
+                standing,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                Optional.empty(),
+                member.isLearner(),
+                Optional.empty());
     }
 
     private static String name(Member member) {

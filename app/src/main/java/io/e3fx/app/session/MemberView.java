@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Maintenance;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.util.OptionalLong;
  * @param etcdIndex the index of the newest change it has applied
  * @param latency how long it took to answer
  * @param downSince since when it does not answer
+ * @param isLearner whether it replicates the log without a vote
+ * @param status its database and the alarms; absent while it is down, in the v2 API, and for users who may not call Status
  */
 public record MemberView(
         String id,
@@ -28,17 +31,65 @@ public record MemberView(
         OptionalLong raftIndex,
         OptionalLong etcdIndex,
         Optional<Duration> latency,
-        Optional<Instant> downSince) {
+        Optional<Instant> downSince,
+        boolean isLearner,
+        Optional<Maintenance.Status> status) {
+
+    /** A voting member whose database is unknown. */
+    public MemberView(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            Standing standing,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince) {
+        this(
+                id,
+                name,
+                clientUrl,
+                standing,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                false,
+                Optional.empty());
+    }
+
+    /** The allocated size of its database, which counts towards the quota. */
+    public OptionalLong dbSizeBytes() {
+        return status.stream().mapToLong(Maintenance.Status::bytes).findFirst();
+    }
+
+    /** The part of its database that holds data. */
+    public OptionalLong dbSizeInUseBytes() {
+        return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
+    }
 
     /** The same member with another standing. */
     MemberView with(Standing other) {
-        return new MemberView(id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince);
+        return new MemberView(
+                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status);
     }
 
     /** The same member, silent since then. */
     MemberView since(Instant start) {
         return new MemberView(
-                id, name, clientUrl, standing, raftTerm, raftIndex, etcdIndex, latency, Optional.of(start));
+                id,
+                name,
+                clientUrl,
+                standing,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                Optional.of(start),
+                isLearner,
+                status);
     }
 
     /** What a member is at the moment. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.members.InjectedFault;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
@@ -141,5 +142,10 @@ public final class FakeControl implements ClusterControl {
     @Override
     public Optional<NodeStatus> status(String member) {
         return Optional.empty();
+    }
+
+    @Override
+    public List<InjectedFault> faults() {
+        return List.of();
     }
 }

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Who of the members is in touch with the leader. */
@@ -28,6 +29,46 @@ class ClusterViewTest {
     void withoutALeaderNobodyIsIsolatedAndThereIsNoQuorum() {
         assertThat(standings(false, a(Standing.LEADERLESS, 2), b(Standing.LEADERLESS, 2), c(Standing.DOWN, 0)))
                 .containsExactly(Standing.LEADERLESS, Standing.LEADERLESS, Standing.DOWN);
+    }
+
+    @Test
+    void aPartitionedMemberStaysIsolatedWithoutALeader() {
+        ClusterView view = new ClusterView(
+                List.of(a(Standing.DOWN, 0), b(Standing.LEADERLESS, 2), c(Standing.LEADERLESS, 2)), Optional.empty());
+
+        assertThat(view.withPartitioned(Set.of("a", "c")).members())
+                .extracting(MemberView::standing)
+                .containsExactly(Standing.DOWN, Standing.LEADERLESS, Standing.ISOLATED);
+    }
+
+    @Test
+    void learnersDoNotCountTowardsTheQuorum() {
+        standings(true, a(Standing.LEADER, 2), learner(Standing.DOWN, 0));
+        standings(false, a(Standing.LEADER, 2), b(Standing.DOWN, 0), learner(Standing.FOLLOWER, 5));
+    }
+
+    @Test
+    void lagIsTheDistanceToTheHighestIndex() {
+        MemberView behind = learner(Standing.FOLLOWER, 5);
+        ClusterView view = new ClusterView(List.of(learner(Standing.FOLLOWER, 12), behind), Optional.empty());
+
+        assertThat(view.lag(behind)).hasValue(7);
+        assertThat(view.lag(a(Standing.DOWN, 0))).isEmpty();
+    }
+
+    private static MemberView learner(Standing standing, long raftIndex) {
+        return new MemberView(
+                "l",
+                "l",
+                Optional.empty(),
+                standing,
+                OptionalLong.of(2),
+                OptionalLong.of(raftIndex),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                Optional.empty());
     }
 
     private static List<Standing> standings(boolean hasQuorum, MemberView... members) {

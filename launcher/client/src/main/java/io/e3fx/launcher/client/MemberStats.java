@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param startTime when its process started
  * @param leaderId the ID of the member it follows, or its own; absent when it knows no leader
  * @param leaderSince since when it knows that leader
+ * @param status its database and the alarms; absent in the v2 API, and for users who may not call Status
  */
 public record MemberStats(
         String id,
@@ -19,7 +20,19 @@ public record MemberStats(
         Role role,
         Optional<Instant> startTime,
         Optional<String> leaderId,
-        Optional<Instant> leaderSince) {
+        Optional<Instant> leaderSince,
+        Optional<Maintenance.Status> status) {
+
+    /** Statistics without the status of the database. */
+    public MemberStats(
+            String id,
+            String name,
+            Role role,
+            Optional<Instant> startTime,
+            Optional<String> leaderId,
+            Optional<Instant> leaderSince) {
+        this(id, name, role, startTime, leaderId, leaderSince, Optional.empty());
+    }
 
     /** A member's part in consensus. */
     public enum Role {

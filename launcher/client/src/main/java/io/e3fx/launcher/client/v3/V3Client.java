@@ -339,7 +339,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                         Long.toHexString(member.getID()),
                         member.getName(),
                         urls(member.getPeerURLsList(), reply.endpoint()),
-                        urls(member.getClientURLsList(), reply.endpoint())))
+                        urls(member.getClientURLsList(), reply.endpoint()),
+                        member.getIsLearner()))
                 .toList());
     }
 
@@ -370,7 +371,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 role,
                 Optional.empty(),
                 status.getLeader() == 0 ? Optional.empty() : Optional.of(Long.toHexString(status.getLeader())),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(V3Maintenance.status(status)));
         return new Reply<>(
                 stats,
                 reply.etcdIndex(),

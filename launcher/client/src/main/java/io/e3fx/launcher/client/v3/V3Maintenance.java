@@ -36,9 +36,12 @@ final class V3Maintenance implements Maintenance {
 
     @Override
     public Status status(Endpoint member) throws EtcdException, InterruptedException {
-        StatusResponse status = calls.via(member)
+        return status(calls.via(member)
                 .ask(V3Method.STATUS, StatusRequest.getDefaultInstance())
-                .value();
+                .value());
+    }
+
+    static Status status(StatusResponse status) {
         return new Status(
                 status.getVersion(),
                 status.getDbSize(),

@@ -1,0 +1,62 @@
+package io.e3fx.app.local;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.members.InjectedFault;
+import io.e3fx.launcher.client.admin.MemberFault;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Caches the injected faults of a local cluster. They are read after each cluster event, and otherwise rarely, for those
+ * that were injected through the admin API. Confined to the FX thread.
+ */
+final class LocalFaults {
+
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
+
+    private final Supplier<List<InjectedFault>> read;
+    private final Background background;
+    private final InstantSource clock;
+    private List<InjectedFault> faults = List.of();
+    private Instant nextRead = Instant.MIN;
+    private boolean isReading;
+
+    LocalFaults(Supplier<List<InjectedFault>> read, Background background, InstantSource clock) {
+        this.read = read;
+        this.background = background;
+        this.clock = clock;
+    }
+
+    static InjectedFault of(String member, MemberFault fault, Instant now) {
+        Duration delay = fault.effect() instanceof MemberFault.Effect.Delay(Duration by) ? by : Duration.ZERO;
+        return new InjectedFault(
+                member,
+                delay.isZero() ? InjectedFault.Kind.PARTITION : InjectedFault.Kind.DELAY,
+                fault.peerId().stream().toList(),
+                fault.direction() != MemberFault.Direction.BOTH,
+                delay,
+                now.plus(fault.remaining()));
+    }
+
+    /** The faults that have not expired; starts a read if the cache is old. */
+    List<InjectedFault> current() {
+        Instant now = clock.instant();
+        if (!isReading && now.isAfter(nextRead)) {
+            isReading = true;
+            nextRead = now.plus(MAX_AGE);
+            background.run(read, found -> {
+                isReading = false;
+                faults = found;
+            });
+        }
+        return faults.stream().filter(fault -> fault.endsAt().isAfter(now)).toList();
+    }
+
+    /** Makes the next call of {@link #current} read again. */
+    void invalidate() {
+        nextRead = Instant.MIN;
+    }
+}

@@ -8,18 +8,22 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A response with one field that is too large to build in memory. Generated builders copy their lists; this message only
- * iterates over its list, which may compute the elements on demand. The server encodes it as the client reads it.
+ * A response with one field that is too large to build in memory, or that many responses share. Generated builders copy their
+ * lists; this message only iterates over its list, which may compute the elements on demand. The server encodes it as the
+ * client reads it.
  */
 public final class LazyMessage extends AbstractMessage {
     private final Message base;
     private final FieldDescriptor field;
     private final List<?> values;
+    private final @Nullable ByteString encodedField;
 
     /**
      * Adds a field to a message.
@@ -28,6 +32,16 @@ public final class LazyMessage extends AbstractMessage {
      * @param values messages or byte strings; exactly one if the field is not repeated
      */
     public LazyMessage(Message base, int fieldNumber, List<?> values) {
+        this(base, fieldNumber, values, null);
+    }
+
+    /**
+     * Adds a field that many responses share, and that is therefore encoded once.
+     *
+     * @param encodedField the serialized message that has only this field
+     */
+    public LazyMessage(Message base, int fieldNumber, List<?> values, @Nullable ByteString encodedField) {
+        this.encodedField = encodedField;
         this.base = base;
         this.field = base.getDescriptorForType().findFieldByNumber(fieldNumber);
         this.values = values;
@@ -35,12 +49,27 @@ public final class LazyMessage extends AbstractMessage {
 
     /** The serialized size of any message if it is known without iterating, else {@link Integer#MAX_VALUE}. */
     static int knownSize(Message message) {
-        return message instanceof LazyMessage ? Integer.MAX_VALUE : message.getSerializedSize();
+        return message instanceof LazyMessage lazy && lazy.encodedField == null
+                ? Integer.MAX_VALUE
+                : message.getSerializedSize();
+    }
+
+    @Override
+    public void writeTo(CodedOutputStream output) throws IOException {
+        if (encodedField == null) {
+            super.writeTo(output);
+        } else {
+            base.writeTo(output);
+            output.writeRawBytes(encodedField);
+        }
     }
 
     /** Iterates over the values on the first call. Saturates at {@link Integer#MAX_VALUE}. */
     @Override
     public int getSerializedSize() {
+        if (encodedField != null) {
+            return base.getSerializedSize() + encodedField.size();
+        }
         if (memoizedSize < 0) {
             long size = base.getSerializedSize();
             int tagSize = CodedOutputStream.computeTagSize(field.getNumber());

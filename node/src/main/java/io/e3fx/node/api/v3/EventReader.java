@@ -1,7 +1,9 @@
 package io.e3fx.node.api.v3;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
+import io.e3fx.messages.WatchResponse;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.Keyspace;
@@ -25,6 +27,9 @@ final class EventReader {
     /** Nothing is added to a response with this many events: small events take far more heap than bytes on the wire. */
     static final int MAX_EVENTS = 4096;
 
+    /** Larger events are mostly their values, which encoding only copies. */
+    private static final int MAX_ENCODED_BYTES = 4096;
+
     private volatile @Nullable Read last;
 
     /**
@@ -42,13 +47,31 @@ final class EventReader {
      *
      * @param newest the last revision that is told
      * @param next the first one behind it that changed the keys; the one behind the current revision if none did
+     * @param encoded the events as a serialized response, if they are small and several watchers read them
      */
-    record Read(Question question, List<Event> events, long newest, long next) {}
+    record Read(
+            Question question,
+            List<Event> events,
+            long newest,
+            long next,
+            @Nullable ByteString encoded) {
+        Read(Question question, List<Event> events, long newest, long next) {
+            this(question, events, newest, next, null);
+        }
+    }
 
     /** The events of one revision, or of several while the watcher catches up. */
     Read read(Keyspace keyspace, Question question) {
         Read known = last;
         if (known != null && known.question().equals(question)) {
+            if (known.encoded() == null && bytes(known.events()) <= MAX_ENCODED_BYTES) {
+                ByteString encoded = WatchResponse.newBuilder()
+                        .addAllEvents(known.events())
+                        .build()
+                        .toByteString();
+                known = new Read(question, known.events(), known.newest(), known.next(), encoded);
+                last = known;
+            }
             return known;
         }
         Read read = readAnew(keyspace, question);

@@ -1,5 +1,6 @@
 package io.e3fx.node.api.v3;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.node.v3.KeyRange;
@@ -7,6 +8,7 @@ import io.e3fx.node.v3.Keyspace;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One watcher of a stream. It holds no events: it knows from which revision on it has something to read, and reads that from the
@@ -114,8 +116,10 @@ final class Watcher {
          *
          * @param events may be none: then there is only progress to tell
          * @param revision no later event has this revision or a lower one
+         * @param encoded see {@link EventReader.Read}
          */
-        record Events(List<Event> events, long revision) implements News {}
+        record Events(
+                List<Event> events, long revision, @Nullable ByteString encoded) implements News {}
 
         /** The revision that it wants to read is compacted. */
         record Compacted(long revision) implements News {}
@@ -144,7 +148,7 @@ final class Watcher {
         }
         if (owesProgress) {
             owesProgress = false;
-            return new News.Events(List.of(), announced);
+            return new News.Events(List.of(), announced, null);
         }
         return new News.None();
     }
@@ -161,6 +165,6 @@ final class Watcher {
         if (next <= revision) {
             changed(next);
         }
-        return new News.Events(read.events(), seen);
+        return new News.Events(read.events(), seen, read.encoded());
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.node.api.v3;
 
 import com.google.protobuf.Message;
 import io.e3fx.messages.Event;
+import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
@@ -58,6 +59,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long nextId;
+
+    /** That of the last response; the watchers of one revision share it. */
+    private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
     private Optional<Wish> wish = Optional.empty();
 
@@ -249,8 +253,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<Message> news(Watcher watcher) {
         return switch (watcher.read(feed.revision(), this::keyspace)) {
             case Watcher.News.None() -> Optional.empty();
-            case Watcher.News.Events(var events, long revision) ->
-                Optional.of(withEvents(watcher, answer(watcher.id(), revision), events));
+            case Watcher.News.Events news -> Optional.of(withEvents(watcher, news));
             case Watcher.News.Compacted(long revision) -> {
                 remove(watcher);
                 yield Optional.of(answer(watcher.id(), 0)
@@ -261,12 +264,14 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         };
     }
 
-    private Message withEvents(Watcher watcher, WatchResponse.Builder answer, List<Event> events) {
+    private Message withEvents(Watcher watcher, Watcher.News.Events news) {
+        WatchResponse.Builder answer = answer(watcher.id(), news.revision());
+        List<Event> events = news.events();
         if (watcher.takesParts()) {
             return nextFragment(new WatchFragmenter(answer.build(), events));
         }
-        return events instanceof LazyList
-                ? new LazyMessage(answer.build(), WatchResponse.EVENTS_FIELD_NUMBER, events)
+        return events instanceof LazyList || news.encoded() != null
+                ? new LazyMessage(answer.build(), WatchResponse.EVENTS_FIELD_NUMBER, events, news.encoded())
                 : answer.addAllEvents(events).build();
     }
 
@@ -277,9 +282,13 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     }
 
     private WatchResponse.Builder answer(long watchId, long revision) {
-        return WatchResponse.newBuilder()
-                .setHeader(context.header(applied(), revision))
-                .setWatchId(watchId);
+        Applied applied = applied();
+        if (header.getRevision() != revision
+                || header.getRaftTerm() != applied.raftTerm()
+                || header.getMemberId() == 0) {
+            header = context.header(applied, revision);
+        }
+        return WatchResponse.newBuilder().setHeader(header).setWatchId(watchId);
     }
 
     private Keyspace keyspace() {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.messages.Event;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnResponse;
+import io.e3fx.messages.WatchResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -57,6 +59,21 @@ class LazyEncodingTest {
             assertThat(JsonWriter.lazyLine(message).count())
                     .isEqualTo(JsonWriter.line(whole).remaining());
         }
+    }
+
+    @Test
+    void aFieldThatIsEncodedOnceGivesTheSameBytes() {
+        Event event = Event.newBuilder()
+                .setKv(KeyValue.newBuilder().setModRevision(7))
+                .build();
+        WatchResponse base = WatchResponse.newBuilder().setWatchId(3).build();
+        WatchResponse whole = base.toBuilder().addEvents(event).build();
+        ByteString encoded = WatchResponse.newBuilder().addEvents(event).build().toByteString();
+        Message shared = new LazyMessage(base, WatchResponse.EVENTS_FIELD_NUMBER, List.of(event), encoded);
+
+        assertThat(GrpcWriter.frames(List.of(shared))).isEqualTo(GrpcWriter.frames(List.of(whole)));
+        assertThat(read(GrpcWriter.lazyFrames(List.of(shared)), 5)).isEqualTo(GrpcWriter.frames(List.of(whole)));
+        assertThat(JsonWriter.line(shared)).isEqualTo(JsonWriter.line(whole));
     }
 
     @Test

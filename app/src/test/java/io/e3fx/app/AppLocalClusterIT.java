@@ -79,10 +79,10 @@ class AppLocalClusterIT {
         driver.await(
                 "three members, one leader",
                 START,
-                () -> driver.count(".member-card") == 3 && driver.count(".member-card.leader") == 1);
+                () -> driver.count(".member-chip") == 3 && driver.count(".member-chip.leader") == 1);
         driver.awaitLive(ApiVersion.V3);
         driver.switchTo(ApiVersion.V2);
-        driver.await("their cards", () -> driver.count(".member-card") == 3);
+        driver.await("the members", () -> driver.count(".member-chip") == 3);
         List<String> endpoints = driver.workspace().members().clusterProperty().get().members().stream()
                 .map(member -> member.clientUrl().orElseThrow().toString())
                 .toList();
@@ -110,8 +110,9 @@ class AppLocalClusterIT {
             session.start();
             driver.await("live", () -> told.stream().anyMatch(WatchUpdate.Live.class::isInstance));
             driver.await("it has asked all", () -> seen.stream().anyMatch(view -> view.upCount() == endpoints.size()));
+            driver.open("overview");
             driver.click("#kill-etcd2");
-            driver.await("etcd2 is down", () -> driver.count(".member-card.down") == 1);
+            driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
             assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
                     .isInstanceOf(WriteResult.Done.class);
             driver.await(
@@ -123,7 +124,7 @@ class AppLocalClusterIT {
         driver.await(
                 "etcd2 is back",
                 START,
-                () -> driver.count(".member-card.down") == 0 && driver.count(".member-card.starting") == 0);
+                () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.starting") == 0);
 
         driver.click("#stop-all");
         driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
@@ -131,7 +132,7 @@ class AppLocalClusterIT {
         driver.await(
                 "it is back with its data",
                 START,
-                () -> driver.shows("Live") && driver.count(".member-card.leader") == 1);
+                () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting"))
                 .contains("good evening");
 
@@ -166,6 +167,7 @@ class AppLocalClusterIT {
         driver.click("#start-local");
 
         driver.await("live", START, () -> driver.shows("Live"));
+        driver.open("overview");
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(
                 "its reason and its log",
@@ -175,7 +177,7 @@ class AppLocalClusterIT {
         driver.click("#wipe-etcd2");
         driver.click("#dialog-action");
 
-        driver.await("all serve", START, () -> driver.count(".member-card.follower") == 2 && !driver.shows("Failed"));
+        driver.await("all serve", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
     }
 
     @Test
@@ -190,6 +192,6 @@ class AppLocalClusterIT {
         }
         driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
         driver.robot().clickOn("Start it again");
-        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-card.leader") == 1);
+        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.app;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.Workspace;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -85,6 +86,17 @@ final class Driver {
         WaitForAsyncUtils.waitForFxEvents();
     }
 
+    /** Shows a page of the rail, a section of the Cluster page, or a pane of the drawer. */
+    void open(String id) {
+        await("a cluster is shown", this::hasWorkspace);
+        robot.interact(() -> {
+            ToolPanes panes = (ToolPanes) workspace().getCenter();
+            panes.open(id);
+            panes.applyCss();
+            panes.layout();
+        });
+    }
+
     /** Shows this keyspace in the selected tab. */
     void switchTo(ApiVersion api) {
         click("#api-" + api);
@@ -162,6 +174,7 @@ final class Driver {
 
     void reveal(Key path) {
         FxExtension.onFx(() -> {
+            ((ToolPanes) workspace().getCenter()).showKeys();
             workspace().keys().reveal(path);
             return true;
         });

@@ -67,19 +67,20 @@ class LocalCardsIT {
         driver.await("why not is said", () -> driver.showsToast("etcd1 is the last member"));
         driver.click("#add-member");
         driver.click("#dialog-action");
-        driver.await("it has joined", START, () -> driver.count(".member-card.follower") == 1);
+        driver.await("it has joined", START, () -> driver.count(".member-chip.follower") == 1);
         wipe("etcd2");
         choose("etcd2", "Show its log");
         driver.await("its log", () -> log().contains("etcd2"));
         int before = log().length();
         choose("etcd2", "Kill");
-        driver.await("it is down", START, () -> driver.count(".member-card.down") == 1);
+        driver.await("it is down", START, () -> driver.count(".member-chip.down") == 1);
         driver.click("#start-etcd2");
+        driver.open("logs");
         driver.await("the log goes on", START, () -> log().length() > before);
-        driver.await("it is back", START, () -> driver.count(".member-card.follower") == 1);
+        driver.await("it is back", START, () -> driver.count(".member-chip.follower") == 1);
         choose("etcd2", "Remove\u2026");
         driver.click("#dialog-action");
-        driver.await("it has left", START, () -> driver.count(".member-card") == 1);
+        driver.await("it has left", START, () -> driver.count(".member-chip") == 1);
         Path data = new ClusterHome(home).folder("demo").resolve("etcd2.etcd");
         driver.await("its data is deleted", START, () -> !Files.exists(data));
 
@@ -97,7 +98,7 @@ class LocalCardsIT {
         enterMemory("512m");
         driver.await("it is shown", START, driver::hasWorkspace);
         driver.await("it is live", START, () -> driver.shows("Live"));
-        driver.await("its size", () -> driver.count(".member-card") == members);
+        driver.await("its size", () -> driver.count(".member-chip") == members);
     }
 
     private void enterMemory(String size) {
@@ -114,10 +115,11 @@ class LocalCardsIT {
         driver.await(
                 "it has joined again, as another member",
                 START,
-                () -> !id(member).equals(before) && driver.count(".member-card.follower") == 1);
+                () -> !id(member).equals(before) && driver.count(".member-chip.follower") == 1);
     }
 
     private void choose(String member, String command) {
+        driver.open("overview");
         driver.click("#menu-" + member);
         driver.robot().clickOn(command);
     }
@@ -139,7 +141,7 @@ class LocalCardsIT {
     private void startBesideIt() {
         driver.click(".clusters .tab");
         driver.click("#start-local");
-        driver.await("the usual one", START, () -> driver.count(".member-card") == 3);
+        driver.await("the usual one", START, () -> driver.count(".member-chip") == 3);
         driver.await("it is live", START, () -> driver.shows("Live"));
     }
 

@@ -80,7 +80,7 @@ class LocalFaultsIT {
         driver.click("#start-local");
         driver.awaitLive(ApiVersion.V3);
         driver.switchTo(ApiVersion.V2);
-        driver.await("a leader", START, () -> driver.count(".member-card.leader") == 1);
+        driver.await("a leader", START, () -> driver.count(".member-chip.leader") == 1);
         driver.await("live", START, () -> driver.shows("Live"));
         urls = members().stream()
                 .map(member -> member.clientUrl().orElseThrow().toString())
@@ -98,7 +98,9 @@ class LocalFaultsIT {
         String key = urls.getFirst() + "/v2/keys/k";
         driver.put(key, "ours");
         edit("mine");
+        driver.open("overview");
         driver.click("#stop-all");
+        driver.open("keys");
         driver.await("stopped", () -> driver.showsPartly("local cluster is stopped"));
         int port = Endpoint.parse(urls.getFirst()).uri().getPort();
         try (OneMember stranger = OneMember.ofEtcdAt(folder.resolve("stranger"), port)) {
@@ -151,13 +153,15 @@ class LocalFaultsIT {
         driver.click("#save");
         driver.await("the save says it too", START, () -> driver.shows("Not saved"));
 
+        driver.open("overview");
         driver.click("#menu-" + first);
         driver.robot().clickOn("Heal");
+        driver.open("keys");
         driver.await("live again", START, () -> driver.shows("Live"));
         driver.click("#save");
         driver.await("saved", START, () -> !driver.isUsable("#save"));
         give(new Order.Resume(second));
-        driver.await("all are there", START, () -> driver.count(".member-card.follower") == 2);
+        driver.await("all are there", START, () -> driver.count(".member-chip.follower") == 2);
     }
 
     @Test
@@ -171,6 +175,7 @@ class LocalFaultsIT {
             driver.click("#dialog-action");
             driver.await("the plan", () -> driver.isUsable("#plan-items"));
             driver.click("#dialog-action");
+            driver.open("overview");
             driver.await("a tenth is done", () -> done() > MANY_KEYS / 10);
             String leader = members(MemberView.Standing.LEADER).getFirst().name();
             driver.click("#kill-" + leader);

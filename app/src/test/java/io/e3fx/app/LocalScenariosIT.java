@@ -40,7 +40,7 @@ class LocalScenariosIT extends Scenarios {
         driver.await(
                 "three members, one leader",
                 START,
-                () -> driver.count(".member-card") == 3 && driver.count(".member-card.leader") == 1);
+                () -> driver.count(".member-chip") == 3 && driver.count(".member-chip.leader") == 1);
         driver.await("live", START, () -> driver.shows("Live"));
         return FxExtension.onFx(() -> driver.workspace().members().clusterProperty().get().members().stream()
                 .map(member -> member.clientUrl().orElseThrow().toString())

@@ -137,8 +137,8 @@ class Pictures {
                 "all members",
                 START,
                 () -> says("status.live")
-                        && driver.count(".member-card") == 3
-                        && driver.count(".member-card.leader") == 1);
+                        && driver.count(".member-chip") == 3
+                        && driver.count(".member-chip.leader") == 1);
         url = FxExtension.onFx(() -> driver.workspace()
                 .members()
                 .clusterProperty()
@@ -359,12 +359,15 @@ class Pictures {
     }
 
     private void menus() throws Exception {
+        driver.open("overview");
+        picture("overview");
         MenuButton menu = (MenuButton) node("#menu-etcd1");
         screenshots.take("member-menu", () -> {
             menu.hide();
             menu.show();
         });
         driver.robot().interact(menu::hide);
+        driver.open("keys");
         choose(AppCommand.PALETTE);
         picture("palette");
         driver.press(KeyCode.ESCAPE);
@@ -444,12 +447,14 @@ class Pictures {
         driver.delete(url + "/v2/keys" + DATABASE);
         driver.await("it is gone", () -> says("banner.gone.title"));
         picture("gone");
+        driver.open("overview");
         driver.click("#kill-etcd2");
-        driver.await("etcd2 is down", () -> driver.count(".member-card.down") == 1);
+        driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
         picture("member-down");
         driver.click("#stop-all");
+        driver.open("keys");
         driver.await("it is said", START, () -> says("stale.stopped"));
-        driver.await("all are down", START, () -> driver.count(".member-card.down") == 3);
+        driver.await("all are down", START, () -> driver.count(".member-chip.down") == 3);
         picture("stopped");
     }
 

@@ -63,7 +63,7 @@ class RealEtcdIT {
         driver = new Driver(robot, wiring);
         robot.interact(() -> wiring.window().openRemote(List.of(Endpoint.parse(etcd.url()))));
         driver.await("live", () -> driver.shows("Live"));
-        driver.await("a leader", () -> driver.count(".member-card.leader") == 1);
+        driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);
     }
 
     @AfterEach
@@ -83,6 +83,8 @@ class RealEtcdIT {
         driver.await("the new value", () -> value().equals("3"));
         driver.delete(etcd.url() + "/v2/keys/outside?recursive=true");
         driver.await("it is said to be gone", () -> driver.shows("Not there any more"));
+        driver.open("overview");
+        driver.await("its address", () -> driver.showsPartly(etcd.url()));
         assertThat(driver.count("#start-real"))
                 .as("buttons of members elsewhere")
                 .isZero();

@@ -65,7 +65,7 @@ class RealEtcdScenariosIT extends Scenarios {
     private String attached(Driver driver) {
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await("live", START, () -> driver.shows("Live"));
-        driver.await("a leader", START, () -> driver.count(".member-card.leader") == 1);
+        driver.await("a leader", START, () -> driver.count(".member-chip.leader") == 1);
         return etcd.url();
     }
 }

@@ -301,7 +301,7 @@ abstract class Scenarios {
     final void attach(String url) {
         driver.robot().interact(() -> openRemote(wiring, url));
         driver.await("live", START, () -> driver.shows("Live"));
-        driver.await("a leader", START, () -> driver.count(".member-card.leader") == 1);
+        driver.await("a leader", START, () -> driver.count(".member-chip.leader") == 1);
     }
 
     private static void flood(String url) throws Exception {

@@ -46,7 +46,7 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.click("#lease");
         driver.await("the lease with its key", () -> leaseKeys().equals(List.of("/session/one")));
         driver.click("#leases-keep");
-        driver.await("the mark", () -> driver.shows("Leases (1 kept alive)"));
+        driver.await("the mark", () -> driver.count("#page-leases .rail-badge") == 1);
         Instant end = Instant.now().plus(ttl).plusSeconds(1);
         driver.await(
                 "more than its time is over",
@@ -54,8 +54,11 @@ abstract class V3LeaseScenarios extends V3Window {
                 () -> Instant.now().isAfter(end));
         assertThat(driver.isInTree("/session/one")).isTrue();
         assertThat(get("/session/one")).isEqualTo("held");
+        driver.open("keys");
+        driver.await("the details", () -> !timeLeft().isEmpty());
         assertThat(timeLeft()).as("told anew with each renewal").matches("\\d+ s");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.open("leases");
         driver.click("#leases-keep");
         driver.await("it ends, and the tree is told", ttl.multipliedBy(3), () -> !driver.isInTree("/session"));
         driver.await("and the pane", () -> driver.shows("No leases"));
@@ -130,7 +133,7 @@ abstract class V3LeaseScenarios extends V3Window {
                 .with(ApiVersion.V3)
                 .with(WriteCaution.PRODUCTION));
         driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
-        driver.await("the pane", () -> driver.hasFocus("#leases-time"));
+        driver.click("#leases-time");
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.await("granted", () -> driver.isUsable("#leases-revoke"));
@@ -147,6 +150,7 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.await("saved", () -> get("/session/one").equals("other"));
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
         driver.await("undone", () -> get("/session/one").equals("held"));
+        driver.open("leases");
         assertThat(leaseKeys()).as("on its lease all the while").containsExactly("/session/one");
         driver.click("#leases-revoke");
         driver.await("the question", () -> driver.showsPartly("Revoke and delete one key"));
@@ -169,7 +173,7 @@ abstract class V3LeaseScenarios extends V3Window {
         put("/session/old", "held");
         connect();
         driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
-        driver.await("the pane", () -> driver.hasFocus("#leases-time"));
+        driver.click("#leases-time");
         driver.type("5 min");
         driver.press(KeyCode.ENTER);
         driver.await("granted", () -> driver.isUsable("#leases-revoke"));
@@ -181,6 +185,8 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.tabTo("#new-ttl");
         driver.type(id);
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.await("the dialog is closed", () -> driver.count("#new-path") == 0);
+        driver.open("leases");
         driver.await("made on it", () -> leaseKeys().equals(List.of("/session/new")));
 
         driver.reveal("/session/old");
@@ -188,8 +194,9 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.click("#ttl-typed");
         driver.type(id);
         driver.press(KeyCode.ENTER);
-        driver.await("on it, too", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
         driver.await("its time", () -> timeLeft().matches("\\d+ min.*"));
+        driver.open("leases");
+        driver.await("on it, too", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
     }
 
     private List<String> ending() {

@@ -40,7 +40,7 @@ abstract class V3Scenarios extends V3Window {
         driver.click("#connect");
         driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
-        driver.await("a leader", () -> driver.count(".member-card.leader") == 1);
+        driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);
         driver.await("the directory", () -> driver.shows("/app"));
         driver.reveal("/app/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));

@@ -17,13 +17,13 @@ import io.e3fx.launcher.client.Role;
 import java.util.List;
 import java.util.Optional;
 
-/** The pane of users and roles below a cluster's page, and what follows from changes of them. Confined to the FX thread. */
+/** The Access page, with users and roles, and what follows from changing them. Confined to the FX thread. */
 public final class AccountsTool implements Tool {
 
-    private static final String ID = "accounts";
+    private static final String ID = "access";
 
-    /** Opens the pane. */
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.USERS, AppCommand.Place.CLUSTER);
+    /** Opens the page. */
+    public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
@@ -42,7 +42,7 @@ public final class AccountsTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         PageContext context = page.context();
         AccountsView view = new AccountsView(model, context.texts(), context.sentences(), this::ask);
-        panes.add(ID, page.text("accounts.title"), Icon.USERS, view);
+        panes.addPage(ID, page.text("page.access"), Icon.USERS, view);
         commands.on(OPEN, () -> panes.open(ID));
         subscriptions.add(view::close);
         subscriptions.add(page.safeguard().readOnlyProperty().subscribe(model::setReadOnly));
@@ -53,7 +53,7 @@ public final class AccountsTool implements Tool {
         subscriptions.close();
     }
 
-    /** Asks for a user name and password, without the pane. */
+    /** Asks for a user name and password, without the page. */
     public static void signIn(Page page) {
         page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).ask(Action.SIGN_IN));
     }

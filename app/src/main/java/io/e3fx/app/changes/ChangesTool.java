@@ -55,8 +55,8 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        commands.on(UNDO, () -> takeNextOrTypedText(Direction.UNDO))
-                .on(REDO, () -> takeNextOrTypedText(Direction.REDO));
+        commands.on(UNDO, () -> takeNextOrTypedText(Direction.UNDO, panes))
+                .on(REDO, () -> takeNextOrTypedText(Direction.REDO, panes));
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, changesView);
         StringProperty title = panes.add("tasks", page.text("tasks.title"), Icon.CHECK, tasksView);
         subscriptions.add(tasks.runningCountProperty()
@@ -97,7 +97,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     /** A system's menu bar takes the keys before the text that they are meant for. */
-    private void takeNextOrTypedText(Direction direction) {
+    private void takeNextOrTypedText(Direction direction, ToolPanes panes) {
         boolean isUndo = direction == Direction.UNDO;
         Node focused = page.host().window().getScene().getFocusOwner();
         switch (focused) {
@@ -117,7 +117,14 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                     area.redo();
                 }
             }
-            case null, default -> takeNext(direction);
+            case null, default -> {
+                if (panes.showsKeys()) {
+                    takeNext(direction);
+                } else {
+                    // On another page the user means a change made there, which is not in the journal.
+                    panes.open("changes");
+                }
+            }
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.e3fx.app.leases;
 
+import io.e3fx.app.fx.EmptyState;
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -15,14 +18,15 @@ import io.e3fx.launcher.client.Lease;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
+import javafx.scene.control.Button;
 
-/** The pane of leases below a cluster's page, where its API knows them. Confined to the FX thread. */
+/** The Leases page. Confined to the FX thread. */
 public final class LeasesTool implements LeasesView.Actions, Tool {
 
     private static final String ID = "leases";
 
-    /** Opens the pane. */
-    public static final AppCommand OPEN = new AppCommand(ID, AppCommand.Place.KEYS);
+    /** Opens the page. */
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
@@ -30,6 +34,7 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     private final Page page;
     private final Optional<LeasesViewModel> model;
     private final Subscriptions subscriptions = new Subscriptions();
+    private Runnable showKeys = () -> {};
 
     /**
      * For the cluster of this page.
@@ -41,32 +46,36 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         this.model = leases;
     }
 
-    /** Where the API has no leases, the menu says so. */
+    /** Where the API has no leases, the page says so. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        model.ifPresentOrElse(
-                leases -> {
-                    add(leases, panes);
-                    commands.on(OPEN, () -> panes.open(ID));
-                },
-                () -> commands.on(OPEN, () -> page.host().warn(page.text("leases.v2"))));
+        showKeys = () -> commands.run(AppCommand.FOCUS_TREE);
+        model.ifPresentOrElse(leases -> add(leases, panes), () -> addUnsupported(commands, panes));
+        commands.on(OPEN, () -> panes.open(ID));
+    }
+
+    private void addUnsupported(CommandTable commands, ToolPanes panes) {
+        EmptyState empty = new EmptyState();
+        Button other = Nodes.button(Icon.KEY, page.text("leases.showV3"), () -> commands.run(AppCommand.OTHER_API));
+        empty.say(Icon.CLOCK, page.text("leases.title"), page.text("leases.v2"), other);
+        panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, empty);
     }
 
     private void add(LeasesViewModel leases, ToolPanes panes) {
         PageContext context = page.context();
         LeasesView view = new LeasesView(leases, context.texts(), context.sentences(), this);
-        StringProperty title = panes.add(ID, page.text("leases.title"), Icon.CLOCK, view);
+        StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
         leases.onEnded(this::ended);
         subscriptions.add(view::close);
         subscriptions.add(leases::close);
         subscriptions.add(page.safeguard().readOnlyProperty().subscribe(view::setReadOnly));
-        subscriptions.add(leases.keptProperty()
-                .subscribe(kept -> title.set(
-                        kept.isEmpty() ? page.text("leases.title") : page.text("leases.title.kept", kept.size()))));
+        subscriptions.add(
+                leases.keptProperty().subscribe(kept -> badge.set(kept.isEmpty() ? "" : Texts.number(kept.size()))));
     }
 
     @Override
     public void reveal(Key key) {
+        showKeys.run();
         page.cluster().keys().reveal(key);
     }
 

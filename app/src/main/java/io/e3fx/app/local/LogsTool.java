@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The pane of the members' logs below the page of a cluster on this machine. Confined to the FX thread. */
+/** The logs section of a local cluster's Cluster page. Confined to the FX thread. */
 public final class LogsTool implements Tool {
 
     private static final String ID = "logs";
@@ -47,7 +47,7 @@ public final class LogsTool implements Tool {
                     LogsView view = new LogsView(logs, members, actions(logs), page.context());
                     subscriptions.add(view::close);
                     subscriptions.add(logs::close);
-                    panes.add(ID, page.text("logs.title"), Icon.TERMINAL, view);
+                    panes.addClusterSection(ID, page.text("logs.title"), view);
                     commands.on(OPEN, () -> panes.open(ID));
                 },
                 () -> commands.on(OPEN, () -> page.host().warn(page.text("logs.elsewhere"))));

@@ -12,7 +12,7 @@ import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.icons.Icon;
 import java.util.List;
 
-/** The pane of the members' data below a cluster's page, and what is asked before work on it. Confined to the FX thread. */
+/** The maintenance section of the Cluster page, and its confirmations. Confined to the FX thread. */
 public final class MaintenanceTool implements Tool {
 
     private static final String ID = "maintenance";
@@ -43,7 +43,7 @@ public final class MaintenanceTool implements Tool {
                         maintenance -> {
                             MaintenanceView view = view(maintenance);
                             subscriptions.add(view::close);
-                            panes.add(ID, page.text("maintenance.title"), Icon.SETTINGS, view);
+                            panes.addClusterSection(ID, page.text("maintenance.title"), view);
                             commands.on(OPEN, () -> panes.open(ID));
                         },
                         () -> commands.on(OPEN, () -> page.host().warn(page.text("maintenance.v2"))));

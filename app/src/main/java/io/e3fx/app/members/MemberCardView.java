@@ -1,7 +1,6 @@
 package io.e3fx.app.members;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.MemberView;
@@ -27,7 +26,6 @@ import javafx.scene.layout.VBox;
 /** One member: its role by glyph, word and colour, its address and indexes, and for a local one its buttons. */
 final class MemberCardView extends VBox {
 
-    private static final List<String> LOOKS = List.of("leader", "follower", "down", "starting", "leaderless");
     private static final String NOTHING = "\u2013";
 
     private final String memberName;
@@ -126,8 +124,8 @@ final class MemberCardView extends VBox {
 
     void show(MembersViewModel.Card card) {
         MemberView member = card.member();
-        Look look = look(card);
-        LOOKS.forEach(name -> Nodes.style(this, name, name.equals(look.styleClass())));
+        MemberLook look = MemberLook.of(card, texts, clock.instant());
+        look.style(this);
         icon.show(look.icon());
         role.setText(look.word());
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
@@ -160,40 +158,6 @@ final class MemberCardView extends VBox {
         kill.setDisable(!runs);
     }
 
-    private Look look(MembersViewModel.Card card) {
-        if (card.isProcess(ProcessState.STOPPING)) {
-            return new Look(Icon.STARTING, texts.get("role.stopping"), "starting");
-        }
-        if (card.isStarting()) {
-            return new Look(Icon.STARTING, texts.get("role.starting"), "starting");
-        }
-        if (card.isProcess(ProcessState.PAUSED)) {
-            return new Look(Icon.STALE, texts.get("role.paused"), "down");
-        }
-        if (card.failure().isPresent()) {
-            return new Look(Icon.DOWN, texts.get("role.failed"), "down");
-        }
-        return switch (card.member().standing()) {
-            case LEADER -> new Look(Icon.LEADER, texts.get("role.leader"), "leader");
-            case FOLLOWER -> new Look(Icon.FOLLOWER, texts.get("role.follower"), "follower");
-            case UNTOLD -> new Look(Icon.FOLLOWER, texts.get("role.untold"), "follower");
-            case LEADERLESS -> new Look(Icon.STALE, texts.get("role.leaderless"), "leaderless");
-            case ISOLATED -> new Look(Icon.STALE, texts.get("role.isolated"), "leaderless");
-            case UNSTARTED -> new Look(Icon.STARTING, texts.get("role.unstarted"), "starting");
-            case DOWN ->
-                new Look(
-                        Icon.DOWN,
-                        card.isProcess(ProcessState.RUNNING) ? texts.get("role.silent") : downWord(card.member()),
-                        "down");
-        };
-    }
-
-    private String downWord(MemberView member) {
-        return member.downSince()
-                .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, clock.instant()))))
-                .orElseGet(() -> texts.get("role.down"));
-    }
-
     private VBox stat(String name, Label value) {
         value.setId(name.replace('.', '-') + "-" + memberName.toLowerCase(Locale.ROOT));
         VBox stat = new VBox(value, Nodes.label(texts.get(name), "stat-name"));
@@ -209,6 +173,4 @@ final class MemberCardView extends VBox {
     private static String millis(Duration duration) {
         return duration.toMillis() < 1 ? "< 1 ms" : duration.toMillis() + " ms";
     }
-
-    private record Look(Icon icon, String word, String styleClass) {}
 }

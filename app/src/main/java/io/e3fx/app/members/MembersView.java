@@ -1,109 +1,71 @@
 package io.e3fx.app.members;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Problem;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
-import javafx.scene.Scene;
-import javafx.scene.control.Button;
+import java.util.OptionalLong;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 
-/** The strip of members: what holds for the whole cluster in one line, and a card for each member. */
-public final class MembersView extends VBox implements AutoCloseable {
+/** The one-line strip above every page: each member with its role, then leader, quorum, term and indexes. */
+public final class MembersView extends HBox implements AutoCloseable {
 
-    /** In a lower window the cards would take a third of it. */
-    private static final double LEAST_HEIGHT_FOR_CARDS = 700;
+    /** Estimates for deciding what to omit in a narrow window. Labels that still do not fit are truncated. */
+    private static final double CHIP_WIDTH = 135;
+
+    private static final double COMPACT_CHIP_WIDTH = 80;
+    private static final double FACTS_WIDTH = 460;
 
     private final MembersViewModel model;
+    private final Runnable open;
     private final Texts texts;
     private final InstantSource clock;
-    private final Consumer<String> copyUrl;
-    private final MemberOrders orders;
-    private final HBox cards = new HBox();
-    private final ScrollPane scroll = new ScrollPane(cards);
-    private final Button fold;
-    private final Label leader = Nodes.label("", "fact");
-    private final Label term = Nodes.label("", "fact");
-    private final Label quorum = Nodes.label("", "fact");
-    private final Label etcdIndex = Nodes.label("", "fact");
-    private final Button add;
-    private final Button stopAll;
+    private final HBox chips = new HBox();
+    private final Label leader = fact();
+    private final Label quorum = fact();
+    private final Label term = fact();
+    private final Label raftIndex = fact();
+    private final Label etcdIndex = fact();
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Shows the model.
      *
-     * @param visibility whether the cards are shown; changed by the button for it
-     * @param copyUrl puts an address on the clipboard
-     * @param showLog shows the log of the member of this name
+     * @param open shows more about the members, when one is clicked
      */
-    public MembersView(
-            MembersViewModel model,
-            ObjectProperty<CardsVisibility> visibility,
-            Consumer<String> copyUrl,
-            Consumer<String> showLog,
-            Texts texts,
-            InstantSource clock) {
+    public MembersView(MembersViewModel model, Runnable open, Texts texts, InstantSource clock) {
         this.model = model;
-        this.copyUrl = copyUrl;
+        this.open = open;
         this.texts = texts;
         this.clock = clock;
-        orders = new MemberOrders(model, showLog, texts);
         setId("members");
-        getStyleClass().add("members");
-        add = Nodes.button(
-                Icon.ADD, texts.get("members.add"), () -> orders.add(getScene().getWindow()), Styles.SMALL);
-        add.setId("add-member");
-        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), model::stopAll, Styles.SMALL);
-        stopAll.setId("stop-all");
-        fold = Nodes.button(
-                Icon.CHEVRON_DOWN,
-                texts.get("members.title"),
-                () -> visibility.set(scroll.isVisible() ? CardsVisibility.FOLDED : CardsVisibility.OPEN),
-                Styles.FLAT,
-                "section-title");
-        fold.setId("fold-members");
-        HBox title = new HBox(fold, leader, term, quorum, etcdIndex, Nodes.spacer(), add, stopAll);
-        title.setAlignment(Pos.CENTER_LEFT);
-        title.getStyleClass().add("members-title");
-        cards.getStyleClass().add("member-cards");
-        scroll.setFitToWidth(true);
-        scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
-        getChildren().addAll(title, scroll);
-        subscriptions.add(model.cardsProperty().subscribe(this::show));
-        subscriptions.add(model.clusterProperty().subscribe(this::showFacts));
-        ObservableValue<Boolean> isLow = sceneProperty()
-                .flatMap(Scene::heightProperty)
-                .map(height -> height.doubleValue() < LEAST_HEIGHT_FOR_CARDS)
-                .orElse(false);
-        subscriptions.add(visibility.subscribe(now -> fold(now, isLow.getValue())));
-        subscriptions.add(isLow.subscribe(now -> fold(visibility.get(), now)));
+        getStyleClass().add("member-strip");
+        setMinWidth(0);
+        chips.getStyleClass().add("member-chips");
+        getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
+        subscriptions.add(model.cardsProperty().subscribe(this::tick));
+        subscriptions.add(model.clusterProperty().subscribe(this::tick));
+        subscriptions.add(widthProperty().subscribe(_ -> tick()));
     }
 
-    /** Says how long members are down; to be called again as time goes on. */
+    /** Updates the strip; call it periodically, since it says how long a member has been down. */
     public void tick() {
-        List<MembersViewModel.Card> now = model.cardsProperty().get();
-        if (now.stream().anyMatch(card -> card.member().downSince().isPresent())) {
-            show(now);
-        }
+        List<MembersViewModel.Card> cards = model.cardsProperty().get();
+        double spare = getWidth() - FACTS_WIDTH;
+        showChips(cards, spare < cards.size() * CHIP_WIDTH);
+        showFacts(model.clusterProperty().get(), spare < cards.size() * COMPACT_CHIP_WIDTH);
+    }
+
+    /** Focuses the first member. */
+    public void focus() {
+        chips.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
     }
 
     @Override
@@ -111,41 +73,40 @@ public final class MembersView extends VBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    private void fold(CardsVisibility now, boolean isLow) {
-        boolean isOpen = now == CardsVisibility.OPEN || (now == CardsVisibility.AS_FITS && !isLow);
-        Nodes.show(scroll, isOpen);
-        fold.setGraphic(new IconView(isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT));
-        fold.setAccessibleText(texts.get(isOpen ? "members.fold" : "members.unfold"));
-    }
-
-    private void show(List<MembersViewModel.Card> shown) {
-        List<String> names = shown.stream().map(card -> card.member().name()).toList();
-        List<String> present = cards.getChildren().stream()
-                .map(card -> ((MemberCardView) card).memberName())
+    private void showChips(List<MembersViewModel.Card> cards, boolean isCompact) {
+        List<String> names = cards.stream().map(card -> card.member().name()).toList();
+        List<String> present = chips.getChildren().stream()
+                .map(chip -> ((MemberChip) chip).member())
                 .toList();
         if (!names.equals(present)) {
-            cards.getChildren().setAll(names.stream().map(this::card).toList());
+            chips.getChildren()
+                    .setAll(names.stream()
+                            .map(name -> new MemberChip(name, open))
+                            .toList());
         }
-        for (int place = 0; place < shown.size(); place++) {
-            ((MemberCardView) cards.getChildren().get(place)).show(shown.get(place));
+        for (int i = 0; i < cards.size(); i++) {
+            ((MemberChip) chips.getChildren().get(i))
+                    .show(MemberLook.of(cards.get(i), texts, clock.instant()), isCompact, texts);
         }
-        showFacts(model.clusterProperty().get());
     }
 
-    private String down(ClusterView cluster) {
-        String names = cluster.members().stream()
-                .filter(member -> !member.standing().isUp())
-                .map(MemberView::name)
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? "" : texts.get("members.quorum.without", names);
+    private void showFacts(ClusterView cluster, boolean isCompact) {
+        boolean isKnown = !cluster.members().isEmpty();
+        leader.setText(leader(cluster));
+        // The leader's chip says the same.
+        Nodes.show(leader, !isCompact || cluster.leader().isEmpty());
+        quorum.setText(
+                texts.get("members.quorum", cluster.upCount(), cluster.members().size()));
+        Nodes.show(quorum, isKnown);
+        Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
+        show(term, "members.term", cluster.raftTerm());
+        show(raftIndex, "members.raftIndex", isCompact ? OptionalLong.empty() : cluster.raftIndex());
+        show(etcdIndex, "members.etcdIndex", cluster.etcdIndex());
     }
 
-    private MemberCardView card(String name) {
-        MemberMenu menu = new MemberMenu(
-                name, command -> orders.give(command, name, getScene().getWindow()), texts);
-        MemberCardView card = new MemberCardView(name, model, menu, copyUrl, texts, clock);
-        HBox.setHgrow(card, Priority.ALWAYS);
-        return card;
+    private void show(Label fact, String text, OptionalLong number) {
+        number.ifPresent(known -> fact.setText(texts.get(text, Texts.number(known))));
+        Nodes.show(fact, number.isPresent());
     }
 
     private String leader(ClusterView cluster) {
@@ -162,21 +123,9 @@ public final class MembersView extends VBox implements AutoCloseable {
         return texts.get(isUntold ? "members.leaderUntold" : "members.noLeader");
     }
 
-    private void showFacts(ClusterView cluster) {
-        boolean isKnown = !cluster.members().isEmpty();
-        leader.setText(leader(cluster));
-        term.setText(texts.get("members.term", Texts.number(cluster.raftTerm().orElse(0))));
-        quorum.setText(
-                texts.get("members.quorum", cluster.upCount(), cluster.members().size()) + down(cluster));
-        etcdIndex.setText(
-                texts.get("members.etcdIndex", Texts.number(cluster.etcdIndex().orElse(0))));
-        Nodes.show(term, cluster.raftTerm().isPresent());
-        Nodes.show(quorum, isKnown);
-        Nodes.show(etcdIndex, cluster.etcdIndex().isPresent());
-        Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
-        Nodes.show(stopAll, model.isLocal());
-        Nodes.show(add, model.isLocal());
-        add.setDisable(model.isBusy());
-        add.setText(texts.get(model.isBusy() ? "members.busy" : "members.add"));
+    private static Label fact() {
+        Label fact = Nodes.label("", "fact");
+        fact.setMinWidth(USE_PREF_SIZE);
+        return fact;
     }
 }

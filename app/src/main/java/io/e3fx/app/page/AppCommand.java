@@ -19,6 +19,8 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         WINDOW,
         /** The menu itself names the command; possible while a cluster is shown, like all that follow. */
         PAGE,
+        /** With the pages of the navigation rail. */
+        RAIL,
         /** At the top of the menu for edits. */
         EDIT,
         /** With the searches; in the menu of the tree, too. */
@@ -84,6 +86,8 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("zoomOut", Optional.empty(), Optional.of("Shortcut+Minus"), Place.WINDOW);
     public static final AppCommand ZOOM_RESET =
             new AppCommand("zoomReset", Optional.empty(), Optional.of("Shortcut+0"), Place.WINDOW);
+    public static final AppCommand KEYS_PAGE = new AppCommand("keysPage", Icon.KEY, "Shortcut+1", Place.RAIL);
+    public static final AppCommand CLUSTER_PAGE = new AppCommand("clusterPage", Icon.CLUSTER, "Shortcut+2", Place.RAIL);
     public static final AppCommand FOCUS_TREE =
             new AppCommand("focusTree", Optional.empty(), Optional.of("Alt+1"), Place.PAGE);
     public static final AppCommand FOCUS_EDITOR =

@@ -4,218 +4,167 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
-import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.SplitPane;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 /**
- * Panes below the main area, one of them at a time: a bar with their names is always there, the pane itself only while
- * it is open. A feature plugs in with {@link #add}.
+ * The places of a cluster's tab where a {@link Tool} can put its views: full pages behind the navigation rail, sections of the
+ * Cluster page, panes in the drawer of the Keys page, and banners above every page. IDs are unique across all of them.
+ * Content that is not shown is not in the scene graph, so {@code getScene() == null} means hidden.
  */
 public final class ToolPanes extends BorderPane {
 
-    /** Enough to see the tree's filter and some lines above an open pane. */
-    private static final double LEAST_ABOVE = 260;
+    /** The ID of the page with the key tree and the drawer. */
+    public static final String KEYS = "keys";
 
-    private static final double LEAST_HEIGHT = 120;
+    /** The ID of the page with the sections. */
+    public static final String CLUSTER = "cluster";
 
-    /** The main area's largest share where there is no room for both. */
-    private static final double MOST_SHARE_ABOVE = 0.6;
-
-    private static final double MOST_SHARE = 0.3;
-
-    private final SplitPane split = new SplitPane();
-    private final StackPane shown = new StackPane();
-    private final HBox bar = new HBox();
-    private final HBox names = new HBox();
-    private final Button collapse;
-    private final Map<String, Pane> panes = new LinkedHashMap<>();
-    private Optional<Pane> open = Optional.empty();
-    private Optional<Pane> last = Optional.empty();
-    private double divider;
-
-    /** How high a person wants the pane that is open; it is lower while there is no room. */
-    private double wantedHeight;
-
-    private double grabbedDivider;
+    private final VBox banners = new VBox();
+    private final Drawer drawer;
+    private final Deck pages;
+    private final Deck sections;
 
     /**
-     * Creates it without panes.
+     * Creates the Keys page, which is shown, and the Cluster page.
      *
-     * @param above the main area
-     * @param divider which share of the height the main area has while a pane is open
+     * @param keys what the Keys page has above its drawer
+     * @param divider the share of the page's height that it has while the drawer is open
      */
-    public ToolPanes(Region above, double divider, Texts texts) {
-        this.divider = divider;
+    public ToolPanes(Region keys, double divider, Texts texts) {
         getStyleClass().add("tool-panes");
-        split.setOrientation(Orientation.VERTICAL);
-        split.getItems().add(above);
-        split.setMinHeight(0);
-        heightProperty().subscribe(height -> {
-            above.setMinHeight(Math.min(LEAST_ABOVE, height.doubleValue() * MOST_SHARE_ABOVE));
-            shown.setMinHeight(Math.min(LEAST_HEIGHT, height.doubleValue() * MOST_SHARE));
-        });
-        split.heightProperty().subscribe((_, height) -> keepHeight(height.doubleValue()));
-        split.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> grabbedDivider = position());
-        split.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> {
-            if (position() != grabbedDivider) {
-                wantedHeight = (1 - position()) * split.getHeight();
-            }
-        });
-        shown.getStyleClass().add("tool-content");
-        collapse = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("tools.close"), this::close);
-        collapse.setId("tools-close");
-        Nodes.show(collapse, false);
-        names.setAlignment(Pos.CENTER_LEFT);
-        names.getStyleClass().add("tool-names");
-        bar.getChildren().addAll(names, Nodes.spacer(), collapse);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-bar-line");
-        setCenter(split);
-        setBottom(bar);
+        drawer = new Drawer(keys, divider, texts);
+
+        HBox tabs = new HBox();
+        tabs.getStyleClass().add("section-tabs");
+        StackPane section = holder();
+        sections = new Deck(tabs, content -> section.getChildren().setAll(content));
+
+        VBox rail = new VBox();
+        rail.getStyleClass().add("rail");
+        StackPane page = holder();
+        pages = new Deck(rail, content -> page.getChildren().setAll(content));
+        addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
+        addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, stack(tabs, section));
+
+        BorderPane body = stack(banners, page);
+        body.setMinWidth(0);
+        setLeft(rail);
+        setCenter(body);
     }
 
     /**
-     * Adds a pane behind those that are there.
+     * Adds a pane to the drawer of the Keys page; its button has the ID {@code tool-ID}.
      *
-     * @param id names it for {@link #open}; its button has the ID {@code tool-ID}
-     * @param title what its button says
-     * @return the text of its button, which may change: a number of things that wait, say
+     * @return the text of its button, which may be changed
      */
     public StringProperty add(String id, String title, Icon icon, Node content) {
-        ToggleButton button = new ToggleButton(title, new IconView(icon));
-        button.setId("tool-" + id);
-        button.setMnemonicParsing(false);
-        button.getStyleClass().addAll("tool-name", "flat");
-        Pane pane = new Pane(button, content);
-        button.setOnAction(_ -> toggle(pane));
-        panes.put(id, pane);
-        names.getChildren().add(button);
-        return button.textProperty();
+        return drawer.add(id, title, icon, content);
     }
 
-    /** Opens this pane and puts the focus into it. */
+    /**
+     * Adds a full page; its button in the rail has the ID {@code page-ID}.
+     *
+     * @return a short text, such as a count, for a badge on its button; empty for none
+     */
+    public StringProperty addPage(String id, String title, Icon icon, Node content) {
+        Label badge = Nodes.label("", "rail-badge");
+        badge.setMinWidth(USE_PREF_SIZE);
+        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty());
+        StackPane.setAlignment(badge, Pos.TOP_RIGHT);
+        ToggleButton button = new ToggleButton(title, new StackPane(new IconView(icon), badge));
+        button.setId("page-" + id);
+        button.setContentDisplay(ContentDisplay.TOP);
+        button.getStyleClass().add("rail-button");
+        button.accessibleTextProperty().bind(Bindings.concat(title, " ", badge.textProperty()));
+        pages.add(id, button, content);
+        return badge.textProperty();
+    }
+
+    /** Adds a tab to the Cluster page; its button has the ID {@code section-ID}. */
+    public void addClusterSection(String id, String title, Node content) {
+        ToggleButton button = new ToggleButton(title);
+        button.setId("section-" + id);
+        button.getStyleClass().add("section-tab");
+        sections.add(id, button, content);
+    }
+
+    /** Puts a node above every page, below those that are there. It takes no space while it is not managed. */
+    public void addBanner(Node banner) {
+        banners.getChildren().add(banner);
+    }
+
+    /** Shows a page, a section or a pane of the drawer. The focus moves to a pane's content, or to the button of the others. */
     public void open(String id) {
-        Pane pane = panes.get(id);
-        if (pane == null) {
-            throw new IllegalArgumentException("no such pane: " + id);
-        }
-        show(pane);
-        focus(pane);
-    }
-
-    /** Puts the focus into the pane that is open, or opens the last one that was. */
-    public void focusPane() {
-        open.or(() -> last).or(() -> panes.values().stream().findFirst()).ifPresent(pane -> {
-            show(pane);
-            focus(pane);
-        });
-    }
-
-    /** Whether the focus is in the pane that is open. */
-    public boolean hasFocus() {
-        Node owner = getScene() == null ? null : getScene().getFocusOwner();
-        for (Node node = owner; node != null; node = node.getParent()) {
-            if (node.equals(shown)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Closes the pane that is open. */
-    public void close() {
-        divider = divider();
-        last = open;
-        open = Optional.empty();
-        split.getItems().remove(shown);
-        shown.getChildren().clear();
-        showButtons();
-    }
-
-    /** Which share of the height the main area has, or had while a pane was open. */
-    public double divider() {
-        return open.isPresent() ? position() : divider;
-    }
-
-    private double position() {
-        return open.isPresent() ? split.getDividerPositions()[0] : 1;
-    }
-
-    /** What comes and goes above or below takes its room from the main area alone. */
-    private void keepHeight(double height) {
-        if (open.isPresent() && height > 0) {
-            if (wantedHeight == 0) {
-                // It was opened before the page had a size.
-                wantedHeight = (1 - divider) * height;
-            }
-            // The first layout shares the change between both.
-            split.layout();
-            split.setDividerPositions(1 - wantedHeight / height);
-        }
-    }
-
-    private void toggle(Pane pane) {
-        if (open.filter(pane::equals).isPresent()) {
-            close();
+        if (pages.has(id)) {
+            pages.show(id);
+            pages.focus();
+        } else if (sections.has(id)) {
+            sections.show(id);
+            pages.show(CLUSTER);
+            sections.focus();
         } else {
-            show(pane);
+            showKeys();
+            drawer.open(id);
         }
     }
 
-    private void show(Pane pane) {
-        if (open.isEmpty()) {
-            split.getItems().add(shown);
-            // Still empty: the first layout gives it its least height, which moves the divider.
-            split.applyCss();
-            split.layout();
-            split.setDividerPositions(divider);
-            wantedHeight = (1 - divider) * split.getHeight();
+    /** Brings the Keys page forward, ready to take the focus. */
+    public void showKeys() {
+        if (!showsKeys()) {
+            pages.show(KEYS);
+            // The content of a split pane is in the scene only once that has a skin.
+            applyCss();
+            if (getHeight() > 0) {
+                layout();
+            }
         }
-        shown.getChildren().setAll(pane.content());
-        open = Optional.of(pane);
-        showButtons();
     }
 
-    private void showButtons() {
-        panes.values()
-                .forEach(pane ->
-                        pane.button().setSelected(open.filter(pane::equals).isPresent()));
-        Nodes.show(collapse, open.isPresent());
+    /** Whether the Keys page is shown. */
+    public boolean showsKeys() {
+        return pages.shown().equals(KEYS);
     }
 
-    /** Focuses the first control that takes the focus. */
-    private static void focus(Pane pane) {
-        // What is in a scroll or split pane is only there with its style.
-        pane.content().applyCss();
-        firstFocusable(pane.content()).ifPresent(Node::requestFocus);
+    /** Shows the page and the section that the other one shows, where this has them. */
+    public void showSameAs(ToolPanes other) {
+        sections.show(other.sections.shown());
+        pages.show(other.pages.shown());
     }
 
-    private static Optional<Node> firstFocusable(Node node) {
-        if (!node.isVisible() || node.isDisabled()) {
-            return Optional.empty();
-        }
-        if (node.isFocusTraversable()) {
-            return Optional.of(node);
-        }
-        return node instanceof javafx.scene.Parent parent
-                ? parent.getChildrenUnmodifiable().stream()
-                        .flatMap(child -> firstFocusable(child).stream())
-                        .findFirst()
-                : Optional.empty();
+    /** Focuses the rail's button of the shown page. */
+    public void focusRail() {
+        pages.focus();
     }
 
-    private record Pane(ToggleButton button, Node content) {}
+    /** The drawer of the Keys page. */
+    public Drawer drawer() {
+        return drawer;
+    }
+
+    /** The order of the children is that of the Tab key. */
+    private static BorderPane stack(Node top, Node below) {
+        BorderPane pane = new BorderPane();
+        pane.setTop(top);
+        pane.setCenter(below);
+        return pane;
+    }
+
+    /** Content that is too large must not push the rail or the status line out of the window. */
+    private static StackPane holder() {
+        StackPane holder = new StackPane();
+        holder.setMinSize(0, 0);
+        holder.setAlignment(Pos.TOP_LEFT);
+        return holder;
+    }
 }

@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.ApiVersion;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -80,9 +81,10 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         show(page == null ? open(access().with(api)) : page);
     }
 
-    /** Shows one of its pages. */
+    /** Shows one of its workspaces, on the page of the rail that was shown before. */
     void show(Workspace page) {
         keyspaces.show(access(page).api());
+        Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
         setCenter(page);
         shown.set(page);
     }

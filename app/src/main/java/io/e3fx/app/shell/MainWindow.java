@@ -152,13 +152,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void openLocal(String title, ClusterAccess access, MemberActions actions) {
         if (tabs.showAgain(title, access, again -> pages(again, actions))) {
-            focusKeys();
+            focusPage();
             return;
         }
         subscriptions.add(context.background().runInterruptibly(() -> ApiSearch.of(access), api -> {
             ClusterAccess found = memory.asLeft(access.with(api.orElse(ApiVersion.V3)));
             tabs.open(title, found, () -> pages(found, actions), Optional.empty());
-            focusKeys();
+            focusPage();
         }));
     }
 
@@ -181,7 +181,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 access,
                 () -> pages(access, MemberActions.none()),
                 Optional.of(from));
-        focusKeys();
+        focusPage();
     }
 
     /** Shows the cluster at these addresses, which asks for nobody's name. */
@@ -235,7 +235,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void open(ClusterAccess access) {
         MemberActions actions = workspace().orElseThrow().cluster().memberActions();
         tabs.open(access.title(), access, () -> pages(access, actions), tabs.connection());
-        focusKeys();
+        focusPage();
     }
 
     @Override
@@ -260,7 +260,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }
         pages.show(other);
         memory.rememberKeyspace(pages.access());
-        focusKeys();
+        focusPage();
         return workspace();
     }
 
@@ -320,8 +320,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     /** A page can take the focus from when it has been laid out. */
-    private void focusKeys() {
-        context.background().mailbox().post(() -> run(AppCommand.FOCUS_TREE));
+    private void focusPage() {
+        context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
     }
 
     private ClusterPages pages(ClusterAccess access, MemberActions actions) {

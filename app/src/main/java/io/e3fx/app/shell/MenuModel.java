@@ -167,6 +167,7 @@ final class MenuModel {
     private Menu viewMenu(Theme theme) {
         Menu view = menu(
                 "view",
+                join(List.of(AppCommand.KEYS_PAGE, AppCommand.CLUSTER_PAGE), Tools.commands(Place.RAIL)),
                 List.of(AppCommand.GO_TO, AppCommand.REFRESH, AppCommand.OTHER_API),
                 List.of(
                         AppCommand.FOCUS_TREE,

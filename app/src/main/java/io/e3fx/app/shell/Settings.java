@@ -1,7 +1,6 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.members.CardsVisibility;
 import java.util.Optional;
 
 /**
@@ -65,23 +64,28 @@ public record Settings(
      * @param details where the details begin
      * @param tools where the tools begin, as a share of the height
      * @param columns how wide the columns of directories are
-     * @param members whether the members' cards are shown
      */
-    public record Dividers(double tree, double details, double tools, ColumnWidths columns, CardsVisibility members) {
+    public record Dividers(double tree, double details, double tools, ColumnWidths columns) {
+
+        /** Clamps the shares so that no pane is collapsed. A share that is not a number gets the lower limit. */
+        public Dividers {
+            tree = clamp(tree, 0.05, 0.6);
+            details = clamp(details, tree + 0.1, 0.95);
+            tools = clamp(tools, 0.15, 0.9);
+        }
+
+        private static double clamp(double share, double min, double max) {
+            return Double.isNaN(share) ? min : Math.clamp(share, min, max);
+        }
 
         /** What holds before one was moved. */
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.78, 0.55, ColumnWidths.styled(), CardsVisibility.AS_FITS);
+            return new Dividers(0.25, 0.78, 0.67, ColumnWidths.styled());
         }
 
         /** With other columns. */
         Dividers with(ColumnWidths newColumns) {
-            return new Dividers(tree, details, tools, newColumns, members);
-        }
-
-        /** With the members' cards shown or not. */
-        Dividers with(CardsVisibility newMembers) {
-            return new Dividers(tree, details, tools, columns, newMembers);
+            return new Dividers(tree, details, tools, newColumns);
         }
     }
 

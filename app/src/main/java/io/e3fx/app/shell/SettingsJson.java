@@ -4,7 +4,6 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.members.CardsVisibility;
 import io.e3fx.app.session.Format1;
 import io.e3fx.app.shell.KnownClusters.Marks;
 import io.e3fx.app.tabs.OpenTabs;
@@ -52,7 +51,6 @@ final class SettingsJson {
                 .with("treeDivider", dividers.tree())
                 .with("detailsDivider", dividers.details())
                 .with("toolsDivider", dividers.tools())
-                .with("members", dividers.members().name())
                 .with("columns", columns)
                 .with("recent", clusters.recent())
                 .with("production", clusters.production())
@@ -158,8 +156,7 @@ final class SettingsJson {
                 number(json, "treeDivider").orElse(defaults.tree()),
                 number(json, "detailsDivider").orElse(defaults.details()),
                 number(json, "toolsDivider").orElse(defaults.tools()),
-                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns(),
-                text(json, "members").map(CardsVisibility::valueOf).orElse(defaults.members()));
+                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns());
     }
 
     private static ColumnWidths columns(JsonObject json) {

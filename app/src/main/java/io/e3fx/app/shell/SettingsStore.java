@@ -3,7 +3,6 @@ package io.e3fx.app.shell;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.members.CardsVisibility;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.tabs.OpenTabs;
 import io.e3fx.launcher.client.ApiVersion;
@@ -33,7 +32,6 @@ public final class SettingsStore {
     private final Background background;
     private final Consumer<String> warn;
     private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
-    private final ObjectProperty<CardsVisibility> visibility = new SimpleObjectProperty<>();
     private final ObjectProperty<List<String>> production = new SimpleObjectProperty<>();
     private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
     private volatile Settings settings;
@@ -55,19 +53,11 @@ public final class SettingsStore {
         columns.set(settings.dividers().columns());
         columns.subscribe(
                 now -> change(this.settings.with(this.settings.dividers().with(now))));
-        visibility.set(settings.dividers().members());
-        visibility.subscribe(
-                now -> change(this.settings.with(this.settings.dividers().with(now))));
     }
 
     /** How wide the columns of directories are, on all pages; kept as they change. */
     public ObjectProperty<ColumnWidths> columnsProperty() {
         return columns;
-    }
-
-    /** Whether the members' cards are shown, on all pages; kept as it changes. */
-    public ObjectProperty<CardsVisibility> cardsProperty() {
-        return visibility;
     }
 
     /** The settings as they are now. */

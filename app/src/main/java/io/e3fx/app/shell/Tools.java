@@ -7,6 +7,7 @@ import io.e3fx.app.exchange.ExchangeTool;
 import io.e3fx.app.leases.LeasesTool;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.members.OverviewTool;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Page;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The tools of each cluster's page, in the order of their panes. A new one is one line here. */
+/** The tools of each cluster's page, in the order of their panes, sections and pages. A new one is one line here. */
 final class Tools {
 
     private static final List<Kind> ALL = List.of(
@@ -35,6 +36,10 @@ final class Tools {
                     (page, of) -> new SearchTool(
                             page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
             Kind.of(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
+            Kind.of(
+                    List.of(),
+                    (page, of) -> new OverviewTool(
+                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
             Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),

@@ -41,9 +41,6 @@ import javafx.scene.layout.VBox;
 /** The key tree with its filter, its buttons and its menu, and what is said while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
-    /** In a narrower pane the keyspace switch has a row of its own. */
-    private static final double MIN_WIDTH_FOR_ONE_ROW = 300;
-
     private final KeyTreeViewModel model;
     private final ApiVersion api;
     private final Texts texts;
@@ -78,7 +75,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
         menu = new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
         buildFilter(find);
         Runnable switchKeyspace = () -> commands.accept(AppCommand.OTHER_API);
-        KeyspaceSwitch keyspaces = new KeyspaceSwitch(api, switchKeyspace, texts);
         newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
@@ -93,9 +89,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
         VBox head = new VBox(title, filter);
         head.getStyleClass().add("tree-head");
         setTop(head);
-        subscriptions.add(widthProperty()
-                .map(width -> width.doubleValue() < MIN_WIDTH_FOR_ONE_ROW ? head : title)
-                .subscribe(row -> row.getChildren().add(1, keyspaces)));
         Nodes.show(empty, false);
         StackPane keys = new StackPane();
         Nodes.fill(keys, tree, empty);
@@ -115,7 +108,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 showOther,
                 firstKey,
                 Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.accept(AppCommand.LOAD_SAMPLES)));
-        subscriptions.add(counts.subscribe(keyspaces::show));
         subscriptions.add(counts.subscribe(this::explainEmpty));
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));

@@ -10,7 +10,6 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.leases.LeasesTool;
-import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MembersView;
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.operations.OperationCommands;
@@ -32,19 +31,28 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
-import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 
 /**
- * The page of one keyspace: the members on top, the key tree, the chosen key, what is known of it, and tools below.
+ * The pages of one keyspace behind the navigation rail, with the member strip above them.
  * Lays out and connects; what can be done to keys is in {@link KeyCommands}, what is known in {@link ClusterViewModel}.
  */
 public final class Workspace extends BorderPane implements AutoCloseable {
 
     private static final double LEAST_CENTER_WIDTH = 340;
+    private static final double MIN_DETAILS_WIDTH = 200;
     private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
+
+    /** The commands of {@link AppCommand.Place#PAGE} that do not act on keys. */
+    private static final Set<AppCommand> FOR_EVERY_PAGE = Set.of(
+            AppCommand.REFRESH,
+            AppCommand.RECONNECT,
+            AppCommand.OTHER_API,
+            AppCommand.PRODUCTION,
+            AppCommand.FOCUS_MEMBERS);
 
     private final ClusterViewModel cluster;
     private final Texts texts;
@@ -103,22 +111,20 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access(),
                 cluster::requestText,
                 context.background().mailbox());
-        membersView = new MembersView(
-                cluster.members(),
-                memory.cardsProperty(),
-                url -> host.copy(url, context.texts().get("copied.url")),
-                this::showLog,
-                context.texts(),
-                context.clock());
+        membersView =
+                new MembersView(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
         split = new SplitPane(treePane, center, detailsView);
         center.setMinWidth(LEAST_CENTER_WIDTH);
+        detailsView.setMinWidth(MIN_DETAILS_WIDTH);
         split.setDividerPositions(dividers.tree(), dividers.details());
         SplitPane.setResizableWithParent(treePane, false);
         SplitPane.setResizableWithParent(detailsView, false);
         panes = new ToolPanes(split, dividers.tools(), context.texts());
+        panes.addBanner(strip());
+        panes.addBanner(stale.banner());
         tools = Tools.of(page, cluster);
         tools.forEach(tool -> tool.addTo(commands, panes));
-        setTop(new VBox(safeguard.marks(), membersView, stale.banner()));
+        setTop(safeguard.marks());
         setCenter(panes);
         keyCommands.register(commands);
         center.register(commands);
@@ -127,7 +133,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         treePane.showDrafts(cluster.editor().draftKeysProperty());
         treePane.showMarks(
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
-        tabs.register(commands, this, center::focusValue);
+        tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(safeguard.follow());
@@ -170,9 +176,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return new Settings.Dividers(
                 positions[0],
                 positions[1],
-                panes.divider(),
-                memory.columnsProperty().get(),
-                memory.cardsProperty().get());
+                panes.drawer().divider(),
+                memory.columnsProperty().get());
     }
 
     /** Does what the command stands for on this page; false if that is nothing. */
@@ -182,7 +187,21 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Closes the tab of the key that is shown; false if none is open. */
     boolean closeShownTab() {
-        return tabs.closeShown();
+        return panes.showsKeys() && tabs.closeShown();
+    }
+
+    /** Shows the page that the other workspace shows. */
+    void showSameAs(Workspace other) {
+        panes.showSameAs(other.panes);
+    }
+
+    /** Focuses the key tree, or the rail if another page is shown. */
+    void focus() {
+        if (panes.showsKeys()) {
+            treePane.focusTree();
+        } else {
+            panes.focusRail();
+        }
     }
 
     /** The commands that this page has. */
@@ -237,13 +256,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         commands.run(LeasesTool.OPEN);
     }
 
-    private void showLog(String member) {
-        cluster.logs().ifPresent(logs -> logs.choose(member));
-        commands.run(LogsTool.OPEN);
-    }
-
     private void register(PagesHost host) {
         commands.guard(command -> {
+            if (actsOnKeys(command)) {
+                panes.showKeys();
+            }
             Optional<String> denial = denial(command);
             denial.ifPresent(host::warn);
             return denial.isEmpty();
@@ -261,10 +278,31 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
                 .on(AppCommand.COPY_TO_CLUSTER, () -> copyToCluster(host))
                 .on(AppCommand.RECONNECT, cluster.session()::reconnect)
+                .on(AppCommand.KEYS_PAGE, () -> commands.run(AppCommand.FOCUS_TREE))
+                .on(AppCommand.CLUSTER_PAGE, () -> panes.open(ToolPanes.CLUSTER))
                 .on(AppCommand.FOCUS_TREE, treePane::focusTree)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
-                .on(AppCommand.FOCUS_MEMBERS, this::focusMembers)
+                .on(AppCommand.FOCUS_MEMBERS, membersView::focus)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
+    }
+
+    /** Undo and redo, which may be meant for a text field, decide for themselves. */
+    private static boolean actsOnKeys(AppCommand command) {
+        return switch (command.place()) {
+            case WINDOW, RAIL, CLUSTER, EDIT -> false;
+            case FIND, KEYS, PAST -> true;
+            case PAGE -> !FOR_EVERY_PAGE.contains(command);
+        };
+    }
+
+    private HBox strip() {
+        KeyspaceSwitch keyspaces =
+                new KeyspaceSwitch(cluster.session().access().api(), () -> commands.run(AppCommand.OTHER_API), texts);
+        subscriptions.add(counts.subscribe(keyspaces::show));
+        HBox.setHgrow(membersView, Priority.ALWAYS);
+        HBox strip = new HBox(keyspaces, membersView);
+        strip.getStyleClass().add("strip");
+        return strip;
     }
 
     private void showDenied() {
@@ -288,7 +326,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private void copyToCluster(PagesHost host) {
         List<Key> keys = operations.chosenOrAll();
-        host.onOtherCluster(this, other -> other.operations.takeOver(cluster, keys));
+        host.onOtherCluster(this, other -> {
+            other.panes.showKeys();
+            other.operations.takeOver(cluster, keys);
+        });
     }
 
     private void markProduction(List<String> marked) {
@@ -309,20 +350,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster.session().access().addressTexts();
     }
 
-    private void focusMembers() {
-        membersView.lookupAll(".button").stream()
-                .filter(node -> node.isVisible() && !node.isDisabled())
-                .findFirst()
-                .ifPresent(Node::requestFocus);
-    }
-
     /** The same key leads into the tools and out again. */
     private void focusTools() {
-        if (panes.hasFocus()) {
-            panes.close();
+        if (panes.drawer().hasFocus()) {
+            panes.drawer().close();
             treePane.focusTree();
         } else {
-            panes.focusPane();
+            panes.drawer().focusPane();
         }
     }
 

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
@@ -33,7 +32,7 @@ class MembersViewTest {
     private static final Instant DOWN = Instant.parse("2026-01-01T00:00:00Z");
 
     private final MembersViewModel model = new MembersViewModel(MemberActions.none());
-    private final ObjectProperty<CardsVisibility> visibility = new SimpleObjectProperty<>(CardsVisibility.AS_FITS);
+    private final AtomicInteger opened = new AtomicInteger();
     private Instant now = DOWN;
     private Stage stage;
     private MembersView view;
@@ -42,7 +41,7 @@ class MembersViewTest {
     void start(Stage shared) {
         // A size that is given to the shared one stays for the tests behind.
         stage = new Stage();
-        view = new MembersView(model, visibility, _ -> {}, _ -> {}, Texts.load(), () -> now);
+        view = new MembersView(model, opened::incrementAndGet, Texts.load(), () -> now);
         model.accept(List.of(new ClusterView(
                 List.of(member("etcd1", MemberView.Standing.LEADER), member("etcd2", MemberView.Standing.DOWN)),
                 Optional.empty())));
@@ -58,25 +57,20 @@ class MembersViewTest {
     }
 
     @Test
-    void theCardsFoldIntoOneLineThatSaysWhoIsMissing(FxRobot robot) {
-        double open = view.getHeight();
-        robot.clickOn("#fold-members");
-        assertThat(visibility.get()).isEqualTo(CardsVisibility.FOLDED);
-        assertThat(cards(robot)).noneMatch(MembersViewTest::isShown);
-        assertThat(view.getHeight()).isLessThan(open / 2);
-        assertThat(shows(robot, "1 of 2 up, without etcd2")).isTrue();
-        robot.clickOn("#fold-members");
-        assertThat(visibility.get()).isEqualTo(CardsVisibility.OPEN);
-        assertThat(view.getHeight()).isEqualTo(open);
+    void oneLineShowsEachMemberWithLeaderTermAndIndexes(FxRobot robot) {
+        assertThat(List.of("etcd1", "Leader", "etcd2", "1 of 2 up", "Term 2", "Raft index 5,029", "etcd index 5,029"))
+                .allMatch(text -> shows(robot, text));
+        assertThat(view.getHeight()).isLessThan(40);
+        robot.clickOn("#member-etcd2");
+        assertThat(opened).hasValue(1);
     }
 
     @Test
-    void theyAreFoldedInALowWindowUntilTheyAreWanted(FxRobot robot) {
-        robot.interact(() -> stage.setHeight(600));
-        WaitForAsyncUtils.waitForFxEvents();
-        assertThat(cards(robot)).noneMatch(MembersViewTest::isShown);
-        robot.clickOn("#fold-members");
-        assertThat(cards(robot)).allMatch(MembersViewTest::isShown);
+    void inANarrowWindowARoleIsStillInTheAccessibleName(FxRobot robot) throws Exception {
+        robot.interact(() -> stage.setWidth(500));
+        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, () -> FxExtension.onFx(() -> !shows(robot, "Leader")));
+        assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
+        assertThat(shows(robot, "Term 2")).isTrue();
     }
 
     @Test
@@ -102,16 +96,12 @@ class MembersViewTest {
         assertThat(changes).hasValue(0);
     }
 
-    private static Set<Node> cards(FxRobot robot) {
-        return robot.lookup(".member-card").queryAll();
-    }
-
     private static boolean isShown(Node node) {
         return node == null || node.isVisible() && isShown(node.getParent());
     }
 
     private static boolean shows(FxRobot robot, String text) {
-        return robot.lookup((Labeled label) -> text.equals(label.getText()))
+        return robot.lookup((Labeled label) -> text.equals(label.getText()) && isShown(label))
                 .tryQuery()
                 .isPresent();
     }

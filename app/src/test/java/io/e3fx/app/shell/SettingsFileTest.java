@@ -6,7 +6,6 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.members.CardsVisibility;
 import io.e3fx.app.session.Format1Files;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.tabs.OpenTabs;
@@ -75,7 +74,7 @@ class SettingsFileTest {
         Settings settings = new Settings(
                 new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE),
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
-                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, CardsVisibility.FOLDED),
+                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS),
                 Settings.Wrapping.OFF,
                 new KnownClusters(
                         List.of(ORDERS),
@@ -172,11 +171,7 @@ class SettingsFileTest {
                                 new Settings.Preferences(Settings.Appearance.DARK, 100, Settings.Language.SYSTEM),
                                 Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
                                 new Settings.Dividers(
-                                        0.25,
-                                        0.75,
-                                        0.5,
-                                        new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5)),
-                                        CardsVisibility.FOLDED),
+                                        0.25, 0.75, 0.5, new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5))),
                                 Settings.Wrapping.OFF,
                                 new KnownClusters(
                                         List.of(),

@@ -10,6 +10,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Drawer;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
@@ -115,12 +116,12 @@ class WorkspaceTest {
     void theKeyOfTheToolsLeadsIntoTheLastPaneAndOutAgain(FxRobot robot) throws Exception {
         // Nobody answers; the banner that says so takes its room before the rest is measured.
         await(() -> workspace.lookup(".banner").isVisible());
-        ToolPanes tools = (ToolPanes) workspace.lookup(".tool-panes");
+        Drawer tools = panes().drawer();
         ToggleButton inside = new ToggleButton("inside");
         double divider = tools.divider();
         robot.interact(() -> {
-            tools.add("test", "Test", io.e3fx.icons.Icon.INFO, inside);
-            tools.open("test");
+            panes().add("test", "Test", io.e3fx.icons.Icon.INFO, inside);
+            panes().open("test");
         });
         await(() -> Math.abs(tools.divider() - divider) < 0.02);
         robot.interact(() -> {
@@ -141,10 +142,14 @@ class WorkspaceTest {
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();
         });
         await(() -> workspace.lookup(".banner").isVisible());
-        ToolPanes tools = (ToolPanes) workspace.lookup(".tool-panes");
+        Drawer tools = panes().drawer();
         await(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
         await(() -> tools.getCenter().getBoundsInParent().getMaxY()
                 <= tools.getBottom().getBoundsInParent().getMinY());
+    }
+
+    private ToolPanes panes() {
+        return (ToolPanes) workspace.getCenter();
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {

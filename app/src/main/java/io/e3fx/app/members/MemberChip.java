@@ -1,0 +1,44 @@
+package io.e3fx.app.members;
+
+import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+
+/** One member in the strip: its name, and its role by glyph, word and colour. */
+final class MemberChip extends Button {
+
+    private final String member;
+    private final IconView icon = new IconView(Icon.MORE);
+    private final Label role = Nodes.label("", "chip-role");
+
+    MemberChip(String member, Runnable open) {
+        this.member = member;
+        setId("member-" + member);
+        getStyleClass().add("member-chip");
+        HBox parts = new HBox(icon, Nodes.label(member, "chip-name"), role);
+        parts.getStyleClass().add("chip-parts");
+        setGraphic(parts);
+        setMinWidth(0);
+        setOnAction(_ -> open.run());
+        Tooltip whole = new Tooltip();
+        whole.textProperty().bind(accessibleTextProperty());
+        setTooltip(whole);
+    }
+
+    String member() {
+        return member;
+    }
+
+    void show(MemberLook look, boolean isCompact, Texts texts) {
+        look.style(this);
+        icon.show(look.icon());
+        role.setText(look.word());
+        Nodes.show(role, !isCompact);
+        setAccessibleText(texts.get("members.chip", member, look.word()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.e3fx.app.members;
+
+import io.e3fx.app.fx.Durations;
+import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.session.MemberView;
+import io.e3fx.icons.Icon;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javafx.scene.Node;
+
+/** How a member's role or state is shown: by glyph, word and colour. */
+record MemberLook(Icon icon, String word, String styleClass) {
+
+    private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "down", "starting", "leaderless");
+
+    static MemberLook of(MembersViewModel.Card card, Texts texts, Instant now) {
+        if (card.isProcess(ProcessState.STOPPING)) {
+            return new MemberLook(Icon.STARTING, texts.get("role.stopping"), "starting");
+        }
+        if (card.isStarting()) {
+            return new MemberLook(Icon.STARTING, texts.get("role.starting"), "starting");
+        }
+        if (card.isProcess(ProcessState.PAUSED)) {
+            return new MemberLook(Icon.STALE, texts.get("role.paused"), "down");
+        }
+        if (card.failure().isPresent()) {
+            return new MemberLook(Icon.DOWN, texts.get("role.failed"), "down");
+        }
+        return switch (card.member().standing()) {
+            case LEADER -> new MemberLook(Icon.LEADER, texts.get("role.leader"), "leader");
+            case FOLLOWER -> new MemberLook(Icon.FOLLOWER, texts.get("role.follower"), "follower");
+            case UNTOLD -> new MemberLook(Icon.FOLLOWER, texts.get("role.untold"), "follower");
+            case LEADERLESS -> new MemberLook(Icon.STALE, texts.get("role.leaderless"), "leaderless");
+            case ISOLATED -> new MemberLook(Icon.STALE, texts.get("role.isolated"), "leaderless");
+            case UNSTARTED -> new MemberLook(Icon.STARTING, texts.get("role.unstarted"), "starting");
+            case DOWN ->
+                new MemberLook(
+                        Icon.DOWN,
+                        card.isProcess(ProcessState.RUNNING)
+                                ? texts.get("role.silent")
+                                : downWord(card.member(), texts, now),
+                        "down");
+        };
+    }
+
+    private static String downWord(MemberView member, Texts texts, Instant now) {
+        return member.downSince()
+                .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, now))))
+                .orElseGet(() -> texts.get("role.down"));
+    }
+
+    /** Gives the node this style class and none of the others. */
+    void style(Node node) {
+        STYLE_CLASSES.forEach(name -> Nodes.style(node, name, name.equals(styleClass)));
+    }
+}

@@ -1,0 +1,69 @@
+package io.e3fx.app.page;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.Pane;
+
+/** A bar of buttons, each of which shows one node. Unlike in a tab pane, the other nodes are not in the scene graph. */
+final class Deck {
+
+    private final Pane bar;
+    private final ToggleGroup group = new ToggleGroup();
+    private final Map<String, ToggleButton> buttons = new LinkedHashMap<>();
+    private final Map<String, Node> contents = new LinkedHashMap<>();
+    private String shown = "";
+
+    /** Puts its buttons into the bar, and passes the node of the selected one to the consumer. */
+    Deck(Pane bar, Consumer<Node> show) {
+        this.bar = bar;
+        group.selectedToggleProperty().subscribe(selected -> {
+            if (selected != null && !shown.equals(selected.getUserData())) {
+                shown = (String) selected.getUserData();
+                show.accept(contents.get(shown));
+            }
+        });
+    }
+
+    /** The first one that is added is shown. */
+    void add(String id, ToggleButton button, Node content) {
+        button.setUserData(id);
+        button.setMnemonicParsing(false);
+        button.setToggleGroup(group);
+        // A click on the selected button must not deselect it.
+        button.setOnAction(_ -> button.setSelected(true));
+        buttons.put(id, button);
+        contents.put(id, content);
+        bar.getChildren().add(button);
+        if (buttons.size() == 1) {
+            button.setSelected(true);
+        }
+    }
+
+    boolean has(String id) {
+        return buttons.containsKey(id);
+    }
+
+    /** Does nothing if there is no such ID. */
+    void show(String id) {
+        ToggleButton button = buttons.get(id);
+        if (button != null) {
+            button.setSelected(true);
+        }
+    }
+
+    /** The ID of what is shown; empty while nothing was added. */
+    String shown() {
+        return shown;
+    }
+
+    /** Focuses the selected button. */
+    void focus() {
+        if (group.getSelectedToggle() instanceof ToggleButton button) {
+            button.requestFocus();
+        }
+    }
+}

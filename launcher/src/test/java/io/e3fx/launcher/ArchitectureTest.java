@@ -28,6 +28,8 @@ class ArchitectureTest {
             .definedBy("io.e3fx.launcher.cluster..")
             .layer("bench")
             .definedBy("io.e3fx.launcher.bench..")
+            .layer("experiment")
+            .definedBy("io.e3fx.launcher.experiment..")
             .layer("cli")
             .definedBy("io.e3fx.launcher.cli..")
             .whereLayer("client")
@@ -36,8 +38,10 @@ class ArchitectureTest {
             .mayOnlyAccessLayers("client")
             .whereLayer("bench")
             .mayOnlyAccessLayers("client")
+            .whereLayer("experiment")
+            .mayOnlyAccessLayers("cluster", "client")
             .whereLayer("cli")
-            .mayOnlyAccessLayers("cluster", "client", "bench");
+            .mayOnlyAccessLayers("cluster", "client", "bench", "experiment");
 
     @ArchTest
     static final ArchRule clientsKnowWhatTheyHaveInCommonAndNotEachOther = layeredArchitecture()

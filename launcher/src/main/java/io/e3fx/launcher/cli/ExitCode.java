@@ -12,5 +12,8 @@ final class ExitCode {
     /** The cluster runs, though not all of its members serve. */
     static final int DEGRADED = 4;
 
+    /** An experiment ran and healed, but an observation differs from the expectation. */
+    static final int UNEXPECTED = 5;
+
     private ExitCode() {}
 }

@@ -101,6 +101,7 @@ public final class Main {
         line.addSubcommand(new FaultCommands.Isolate(place));
         line.addSubcommand(new FaultCommands.Slow(place));
         line.addSubcommand(new FaultCommands.Heal(place));
+        line.addSubcommand(new ExperimentCommand(place));
         line.addSubcommand(new MembershipCommands.Add(place));
         line.addSubcommand(new MembershipCommands.Remove(place));
         line.addSubcommand(new MembershipCommands.Wipe(place));

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.MemberFaults;
 import io.e3fx.launcher.client.admin.SpaceQuota;
 import java.io.IOException;
@@ -194,6 +195,15 @@ public final class KnownCluster {
         } catch (ClusterException _) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * A client with the member's admin token, which is valid until the member restarts. The caller closes it.
+     *
+     * @throws IOException when the token cannot be read
+     */
+    public static AdminClient admin(MemberLayout member, ClientLimits limits) throws IOException {
+        return new MemberAdmin(member, limits).client();
     }
 
     /** The quota and alarms, according to the first member that responds in time, and whether the disk is full. */

@@ -119,13 +119,18 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     private <T> T ask(String problem, Request<T> request) throws ClusterException, InterruptedException {
-        try (AdminClient admin = new AdminClient(member.endpoint(), token(), limits)) {
+        try (AdminClient admin = client()) {
             return request.send(admin);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
         } catch (EtcdException e) {
             throw new ClusterException(member.name() + " " + problem + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Valid until the member restarts; the caller closes it. */
+    AdminClient client() throws IOException {
+        return new AdminClient(member.endpoint(), token(), limits);
     }
 
     private String token() throws IOException {

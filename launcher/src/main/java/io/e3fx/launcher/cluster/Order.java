@@ -21,6 +21,9 @@ public sealed interface Order {
         }
     }
 
+    /** Starts a member after a delay, unless a {@link Start} names it first or the owner exits. Returns at once. */
+    record StartAfter(String member, Duration delay) implements Order {}
+
     /** Stops a member: asks it to end, kills it if it does not. */
     record Stop(String member) implements Order {}
 

@@ -3,7 +3,9 @@ package io.e3fx.launcher.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +21,7 @@ final class OrderHandler {
     private final LocalCluster cluster;
     private final FaultOrders faults;
     private final CountDownLatch down = new CountDownLatch(1);
+    private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
 
     OrderHandler(LocalCluster cluster) {
         this.cluster = cluster;
@@ -49,6 +52,10 @@ final class OrderHandler {
     String carryOut(Order order) throws ClusterException, InterruptedException {
         return switch (order) {
             case Order.Start(var names) -> start(names);
+            case Order.StartAfter(var member, var delay) -> {
+                startAfter(member, delay);
+                yield member + " starts in " + TimeSpan.format(delay);
+            }
             case Order.Stop(var member) -> {
                 cluster.stop(member);
                 yield member + " is stopped";
@@ -102,12 +109,28 @@ final class OrderHandler {
         };
     }
 
+    private void startAfter(String name, Duration delay) {
+        NodeProcess process = cluster.member(name);
+        Thread timer = Thread.ofVirtual().name("delayed-start").unstarted(() -> {
+            try {
+                if (!awaitDown(delay) && delayedStarts.remove(name, Thread.currentThread())) {
+                    process.start();
+                }
+            } catch (ClusterException | InterruptedException _) {
+                // The cluster was closed.
+            }
+        });
+        delayedStarts.put(name, timer);
+        timer.start();
+    }
+
     /** Starts members. Those with an unfinished change come last, because finishing it takes a majority that serves. */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
         List<NodeProcess> started = new ArrayList<>();
         for (String name : names) {
             NodeProcess process = cluster.member(name);
+            delayedStarts.remove(name);
             if (cluster.changes().isUnfinished(name)) {
                 unfinished.add(name);
             } else {

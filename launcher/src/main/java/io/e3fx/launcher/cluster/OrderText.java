@@ -12,6 +12,7 @@ final class OrderText {
     static String format(Order order) {
         return switch (order) {
             case Order.Start(var members) -> "start " + String.join(" ", members);
+            case Order.StartAfter(var member, var delay) -> "start-after " + member + " " + TimeSpan.format(delay);
             case Order.Stop(var member) -> "stop " + member;
             case Order.Kill(var member) -> "kill " + member;
             case Order.Pause(var member) -> "pause " + member;
@@ -36,6 +37,10 @@ final class OrderText {
             case "start" -> {
                 require(!rest.isEmpty() && rest.stream().noneMatch(String::isEmpty), line);
                 yield new Order.Start(rest);
+            }
+            case "start-after" -> {
+                require(rest.size() == 2, line);
+                yield new Order.StartAfter(rest.get(0), TimeSpan.parse(rest.get(1)));
             }
             case "stop" -> of(line, rest, Order.Stop::new);
             case "kill" -> of(line, rest, Order.Kill::new);

@@ -28,10 +28,10 @@ class JsonFieldsTest {
         folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
     }
 
-    /** All that have the option, but for {@code bench}, which needs a cluster that runs: {@link BenchIT}. */
+    /** All that have the option, except those that need a running cluster: {@link BenchIT}, {@link ExperimentIT}. */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()
-                .filter(command -> !command.equals("bench"))
+                .filter(command -> !Set.of("bench", "experiment").contains(command))
                 .filter(command -> CommandHelpTest.line()
                                 .getSubcommands()
                                 .get(command)

@@ -7,9 +7,11 @@ import io.e3fx.node.api.http.GoText;
 import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.machine.Administration;
+import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.Leadership;
@@ -21,6 +23,7 @@ import io.e3fx.node.stats.HttpMetrics;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +84,7 @@ public final class AdminEndpoint implements Api {
             case "/auth" -> exchange.only("GET", this::auth);
             case "/quota" -> exchange.only("GET", this::quota);
             case "/leader" -> exchange.only("POST", this::makeLeader);
+            case "/barrier" -> exchange.only("POST", this::barrier);
             case "/faults" -> faults.faults(exchange);
             case "/clock" -> faults.clock(exchange);
             case "/snapshot" -> exchange.only("POST", this::takeSnapshot);
@@ -113,6 +117,23 @@ public final class AdminEndpoint implements Api {
             json.writeEndArray().writeEndObject();
         }
         exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+    }
+
+    /** Takes the path of a write, whatever auth and alarms allow, and changes no key or revision. */
+    private void barrier(ServerExchange exchange) {
+        exchange.whenDone(
+                member.consensus().propose(new Command.Barrier(member.clock().instant())),
+                committed -> exchange.answer(
+                        200, ContentType.JSON, raftIndex(committed.applied().raftIndex())),
+                failure -> answerFailure(exchange, failure));
+    }
+
+    private static ByteBuffer raftIndex(long raftIndex) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
+            json.writeStartObject().writeNumberProperty("raftIndex", raftIndex).writeEndObject();
+        }
+        return ByteBuffer.wrap(bytes.toByteArray());
     }
 
     private void makeLeader(ServerExchange exchange) {
@@ -194,6 +215,7 @@ public final class AdminEndpoint implements Api {
 
     private void details(ServerExchange exchange) {
         Leadership leadership = member.consensus().leadership();
+        List<ClusterMember> members = state().membership().members();
         RaftDetails details = member.administration().details();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
@@ -212,6 +234,14 @@ public final class AdminEndpoint implements Api {
             json.writeEndObject();
             json.writeName("followers").writeStartArray();
             details.followers().forEach(follower -> write(json, follower));
+            json.writeEndArray().writeArrayPropertyStart("voters");
+            members.stream()
+                    .filter(one -> !one.isLearner())
+                    .forEach(one -> json.writeString(one.id().text()));
+            json.writeEndArray().writeArrayPropertyStart("learners");
+            members.stream()
+                    .filter(ClusterMember::isLearner)
+                    .forEach(one -> json.writeString(one.id().text()));
             json.writeEndArray().writeEndObject();
         }
         exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));

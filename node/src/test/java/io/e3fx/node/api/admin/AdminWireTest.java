@@ -37,7 +37,16 @@ final class AdminWireTest extends WireTest {
                         + "\"committedIndex\":10,\"appliedIndex\":3,\"snapshotIndex\":5},"
                         + "\"proposals\":\\{\"pending\":3,\"failed\":4},"
                         + "\"followers\":\\[\\{\"member\":\"abc\",\"nextIndex\":13,\"matchIndex\":12,"
-                        + "\"sinceAnswerMillis\":7}]}");
+                        + "\"sinceAnswerMillis\":7}],\"voters\":\\[\"8e9e05c52164694d\"],\"learners\":\\[]}");
+    }
+
+    @Test
+    void aBarrierIsCommittedAndChangesNoIndexOfTheKeys() throws IOException {
+        Answer answer = client.send("POST", "/e3fx/v1/admin/barrier", TOKEN).answer();
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.body()).matches("\\{\"raftIndex\":\\d+}");
+        assertThat(client.send("GET", RAFT, TOKEN).answer().body()).contains("\"etcdIndex\":3,");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.http.Answer;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.JsonBody;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.http.MalformedException;
 import io.e3fx.launcher.client.http.Request;
 import io.e3fx.launcher.client.http.Transport;
@@ -66,6 +67,26 @@ public final class AdminClient implements AutoCloseable {
     public Path snapshot() throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
         return failover.ask(request, answer -> answer.json(AdminClient::file)).value();
+    }
+
+    /** Commits a log entry that changes no key or revision, and returns when this member has applied it. */
+    public void barrier() throws EtcdException, InterruptedException {
+        var _ = failover.ask(Request.of(Request.Method.POST, PATH + "barrier"), Answer::text);
+    }
+
+    /** The member's own view of the consensus. Needs no quorum. */
+    public RaftStatus raft() throws EtcdException, InterruptedException {
+        JsonObject raft = failover.ask(Request.get(PATH + "raft"), answer -> JsonObject.parse(answer.text()))
+                .value();
+        return new RaftStatus(
+                raft.text("member"),
+                Optional.of(raft.text("leader")).filter(id -> !id.isEmpty()),
+                raft.number("raftTerm"),
+                raft.object("log").number("flushedIndex"),
+                raft.object("log").number("committedIndex"),
+                raft.object("log").number("appliedIndex"),
+                raft.texts("voters"),
+                raft.texts("learners"));
     }
 
     private static Path file(JsonParser parser) throws IOException {

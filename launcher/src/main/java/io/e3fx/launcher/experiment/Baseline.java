@@ -1,0 +1,93 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.launcher.experiment.Outcome.Reason;
+import io.e3fx.launcher.experiment.Outcome.Rejected;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The members before an experiment, and whether it is safe to run. Immutable.
+ *
+ * @param names all members, in the cluster's order
+ * @param statuses of the members that have just committed a write
+ */
+record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
+
+    Baseline {
+        names = List.copyOf(names);
+        statuses = Map.copyOf(statuses);
+    }
+
+    /** The other methods require that this is empty. */
+    Optional<Rejected> obstacle(Experiment experiment) {
+        List<String> silent =
+                names.stream().filter(name -> !statuses.containsKey(name)).toList();
+        if (!silent.isEmpty()) {
+            return Optional.of(new Rejected(Reason.UNHEALTHY, silent));
+        }
+        Set<String> ids = statuses.values().stream().map(RaftStatus::memberId).collect(Collectors.toSet());
+        if (!where(status -> !Set.copyOf(status.voterIds()).equals(ids)).isEmpty()) {
+            return Optional.of(new Rejected(Reason.OTHER_VOTERS));
+        }
+        if (where(RaftStatus::isLeader).size() != 1) {
+            return Optional.of(new Rejected(Reason.UNHEALTHY, names));
+        }
+        RaftStatus leader = status(leader());
+        List<String> astray = where(status -> !status.leaderId().equals(leader.leaderId()));
+        if (!astray.isEmpty()) {
+            return Optional.of(new Rejected(Reason.UNHEALTHY, astray));
+        }
+        return experiment == Experiment.WIPE_AND_REJOIN ? obstacleToWipe() : Optional.empty();
+    }
+
+    private Optional<Rejected> obstacleToWipe() {
+        if (!status(leader()).learnerIds().isEmpty()) {
+            return Optional.of(new Rejected(Reason.LEARNERS));
+        }
+        long committedIndex = status(target()).committedIndex();
+        List<String> behind = others(target()).stream()
+                .filter(name -> status(name).flushedIndex() < committedIndex)
+                .toList();
+        return behind.isEmpty() ? Optional.empty() : Optional.of(new Rejected(Reason.NOT_REPLICATED, behind));
+    }
+
+    String leader() {
+        return where(RaftStatus::isLeader).getFirst();
+    }
+
+    long raftTerm() {
+        return status(leader()).raftTerm();
+    }
+
+    List<String> followers() {
+        return others(leader());
+    }
+
+    /** The follower that is slowed down or wiped. */
+    String target() {
+        return followers().getLast();
+    }
+
+    /** The fewest followers without which the rest are no majority. */
+    List<String> quorumBreakers() {
+        return followers().subList(0, names.size() - names.size() / 2);
+    }
+
+    List<String> others(String member) {
+        return names.stream().filter(name -> !name.equals(member)).toList();
+    }
+
+    private RaftStatus status(String member) {
+        return Objects.requireNonNull(statuses.get(member));
+    }
+
+    private List<String> where(Predicate<RaftStatus> condition) {
+        return names.stream().filter(name -> condition.test(status(name))).toList();
+    }
+}

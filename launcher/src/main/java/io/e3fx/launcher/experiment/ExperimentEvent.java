@@ -1,0 +1,30 @@
+package io.e3fx.launcher.experiment;
+
+import java.time.Duration;
+
+/** Progress of an experiment. Immutable. */
+public sealed interface ExperimentEvent {
+
+    /** The time since the experiment started. */
+    Duration at();
+
+    /** What an experiment does to a member. */
+    enum Action {
+        KILL,
+        STOP,
+        PARTITION,
+        DELAY,
+        WIPE,
+        START,
+        HEAL
+    }
+
+    /** An action begins. */
+    record Acting(Duration at, Action action, String member) implements ExperimentEvent {}
+
+    /** The fault stays in place for this much longer. */
+    record Holding(Duration at, Duration remaining) implements ExperimentEvent {}
+
+    /** A measurement, and whether it matches the experiment's expectation. */
+    record Observed(Duration at, Observation observation, boolean isExpected) implements ExperimentEvent {}
+}

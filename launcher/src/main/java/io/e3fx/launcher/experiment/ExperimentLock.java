@@ -1,0 +1,58 @@
+package io.e3fx.launcher.experiment;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Allows one experiment per cluster, across processes. The system releases the lock of a killed process. */
+final class ExperimentLock implements AutoCloseable {
+
+    /** A process loses a file lock when it closes any channel to the file, so only one of its threads may open it. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path file;
+    private final FileChannel channel;
+
+    private ExperimentLock(Path file, FileChannel channel) {
+        this.file = file;
+        this.channel = channel;
+    }
+
+    /** Empty if an experiment is running on the cluster in this folder. */
+    static Optional<ExperimentLock> tryAcquire(Path folder) throws IOException {
+        Path file = folder.toRealPath().resolve("experiment.lock");
+        if (!HELD.add(file)) {
+            return Optional.empty();
+        }
+        ExperimentLock lock;
+        try {
+            lock = new ExperimentLock(
+                    file, FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        } catch (IOException e) {
+            HELD.remove(file);
+            throw e;
+        }
+        boolean isAcquired = false;
+        try {
+            isAcquired = lock.channel.tryLock() != null;
+            return isAcquired ? Optional.of(lock) : Optional.empty();
+        } finally {
+            if (!isAcquired) {
+                lock.close();
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            channel.close();
+        } finally {
+            HELD.remove(file);
+        }
+    }
+}

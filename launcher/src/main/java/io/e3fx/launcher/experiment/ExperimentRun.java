@@ -1,0 +1,115 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.experiment.Outcome.Reason;
+import io.e3fx.launcher.experiment.Progress.CancelledException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/** One run of an experiment on a local cluster, whichever process owns it. Changes no key or revision. Thread-safe. */
+public final class ExperimentRun {
+
+    private final KnownCluster cluster;
+    private final Experiment experiment;
+    private final Duration hold;
+    private final Progress progress;
+    private final FutureTask<Outcome> task = new FutureTask<>(this::execute);
+
+    /**
+     * Prepares a run.
+     *
+     * @param hold the least time for which each fault stays in place; positive, up to {@link Experiment#MAX_HOLD}
+     * @param listener receives the events in order, on the run's own thread
+     */
+    public ExperimentRun(
+            KnownCluster cluster, Experiment experiment, Duration hold, Consumer<ExperimentEvent> listener) {
+        if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
+            throw new IllegalArgumentException("hold time out of range: " + hold);
+        }
+        this.cluster = cluster;
+        this.experiment = experiment;
+        this.hold = hold;
+        this.progress = new Progress(listener);
+    }
+
+    /** Runs the experiment, and returns after healing. Interruption cancels it, but does not cut the healing short. */
+    public Outcome run() {
+        Thread.ofVirtual().name("experiment").start(task);
+        boolean isInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    return task.get();
+                } catch (InterruptedException _) {
+                    isInterrupted = true;
+                    cancel();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the experiment failed: " + e.getCause(), e);
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Makes the run heal and end as soon as possible. A wipe in progress completes first. Does not block. */
+    public void cancel() {
+        progress.cancel();
+    }
+
+    private Outcome execute() throws InterruptedException {
+        try {
+            Optional<ExperimentLock> lock = ExperimentLock.tryAcquire(cluster.folder());
+            if (lock.isEmpty()) {
+                return new Outcome.Rejected(Reason.ALREADY_RUNNING);
+            }
+            try (ExperimentLock _ = lock.get()) {
+                return checkAndRun();
+            }
+        } catch (IOException | ClusterException e) {
+            return new Outcome.Failed(e);
+        }
+    }
+
+    private Outcome checkAndRun() throws ClusterException, InterruptedException {
+        ClusterStatus seen = cluster.look();
+        Optional<Outcome.Rejected> obstacle = Preflight.obstacle(cluster, seen);
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
+        Baseline baseline = Preflight.baseline(experiment, seen.layout());
+        obstacle = baseline.obstacle(experiment);
+        return obstacle.isPresent() ? obstacle.get() : runAndHeal(seen.layout(), baseline);
+    }
+
+    private Outcome runAndHeal(ClusterLayout layout, Baseline baseline) throws ClusterException, InterruptedException {
+        Injector injector = new Injector(cluster, NodeRuntime.find(), layout, progress, hold);
+        Outcome outcome;
+        try (Procedure procedure = new Procedure(layout, baseline, injector, progress, hold)) {
+            procedure.run(experiment);
+            outcome = new Outcome.Completed(progress.isAsExpected());
+        } catch (CancelledException _) {
+            outcome = new Outcome.Cancelled();
+        } catch (ClusterException | RuntimeException e) {
+            outcome = new Outcome.Failed(e);
+        }
+        // A procedure that returns has already tried to heal.
+        if (!(outcome instanceof Outcome.Completed)) {
+            var _ = injector.heal();
+        }
+        if (!injector.isClusterRunning()) {
+            return new Outcome.ClusterStopped();
+        }
+        return injector.affected().isEmpty() ? outcome : new Outcome.NotHealed(injector.affected());
+    }
+}

@@ -1,0 +1,143 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.experiment.ExperimentEvent.Action;
+import io.e3fx.launcher.experiment.Progress.CancelledException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Injects faults through the cluster's owner, and heals them. Each fault also expires, in case this process is killed. Confined
+ * to one thread.
+ */
+final class Injector {
+
+    /** By how much a fault outlasts the hold time if nobody heals it; more than the measurements take. */
+    static final Duration GRACE = Duration.ofSeconds(30);
+
+    /** Enough for a cold JVM to start and fetch a snapshot on a busy machine. */
+    private static final Duration HEAL_DEADLINE = Duration.ofMinutes(2);
+
+    private static final Duration RETRY = Duration.ofMillis(100);
+
+    private final KnownCluster cluster;
+    private final NodeRuntime runtime;
+    private final ClusterLayout layout;
+    private final Progress progress;
+    private final Duration expiry;
+
+    /** Recorded before the command is sent, because a command that fails may still have taken effect. */
+    private final Map<String, Fault> faults = new LinkedHashMap<>();
+
+    private record Fault(Action action, Duration at) {}
+
+    Injector(KnownCluster cluster, NodeRuntime runtime, ClusterLayout layout, Progress progress, Duration hold) {
+        this.cluster = cluster;
+        this.runtime = runtime;
+        this.layout = layout;
+        this.progress = progress;
+        this.expiry = hold.plus(GRACE);
+    }
+
+    /** Returns the time at which the fault was requested. */
+    Duration inject(Action action, String member) throws ClusterException, CancelledException, InterruptedException {
+        progress.checkCancelled();
+        Order order = switch (action) {
+            case KILL -> new Order.Kill(member);
+            case STOP -> new Order.Stop(member);
+            case PARTITION -> new Order.Isolate(member, expiry);
+            case DELAY -> new Order.Slow(member, Experiment.DELAY, expiry);
+            case WIPE -> new Order.Wipe(member);
+            case START, HEAL -> throw new IllegalArgumentException("not a fault: " + action);
+        };
+        boolean endsProcess = action == Action.KILL || action == Action.STOP;
+        if (endsProcess && cluster.look().keeping() == ClusterStatus.Keeping.OWNED) {
+            var _ = cluster.give(new Order.StartAfter(member, expiry), runtime);
+        }
+        progress.acting(action, member);
+        Duration at = progress.now();
+        faults.put(member, new Fault(action, at));
+        var _ = cluster.give(order, runtime);
+        return at;
+    }
+
+    /** The members that have not recovered from a fault. */
+    List<String> affected() {
+        return List.copyOf(faults.keySet());
+    }
+
+    /**
+     * Heals all faults, and waits until the members have caught up. Cannot be cancelled. Gives up after a deadline, and when the
+     * cluster was stopped.
+     *
+     * @return whether all members have recovered
+     */
+    boolean heal() throws InterruptedException {
+        Duration start = progress.now();
+        faults.forEach((member, fault) -> {
+            if (fault.action() != Action.WIPE) {
+                progress.acting(needsStart(fault) ? Action.START : Action.HEAL, member);
+            }
+        });
+        Set<String> undone = new HashSet<>();
+        try (Probes probes = new Probes(layout, Probes.QUICK)) {
+            while (!faults.isEmpty()
+                    && isClusterRunning()
+                    && progress.since(start).compareTo(HEAL_DEADLINE) < 0) {
+                // All faults first: a member cannot catch up without a quorum.
+                for (Map.Entry<String, Fault> fault : faults.entrySet()) {
+                    if (!undone.contains(fault.getKey()) && undo(fault.getKey(), fault.getValue())) {
+                        undone.add(fault.getKey());
+                    }
+                }
+                for (String member : affected()) {
+                    if (undone.contains(member) && probes.write(member)) {
+                        Fault fault = Objects.requireNonNull(faults.remove(member));
+                        Duration after = progress.since(fault.action() == Action.WIPE ? fault.at() : start);
+                        progress.observed(new Observation.CaughtUp(member, after), true);
+                    }
+                }
+                Thread.sleep(faults.isEmpty() ? Duration.ZERO : RETRY);
+            }
+        }
+        return faults.isEmpty();
+    }
+
+    boolean isClusterRunning() {
+        try {
+            return cluster.look().isRunning();
+        } catch (ClusterException _) {
+            return false;
+        }
+    }
+
+    /** Both commands are idempotent. A start also completes a wipe that failed halfway. */
+    private boolean undo(String member, Fault fault) throws InterruptedException {
+        try {
+            var _ = cluster.give(
+                    needsStart(fault) ? new Order.Start(List.of(member)) : new Order.Heal(Optional.of(member)),
+                    runtime);
+            return true;
+        } catch (ClusterException | NoSuchElementException _) {
+            // The owner may be exiting, or the member was removed. Do not restart a crashing member in a tight loop.
+            Thread.sleep(Duration.ofSeconds(1));
+            return false;
+        }
+    }
+
+    private static boolean needsStart(Fault fault) {
+        return fault.action() != Action.PARTITION && fault.action() != Action.DELAY;
+    }
+}

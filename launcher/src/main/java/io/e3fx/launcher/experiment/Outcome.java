@@ -1,0 +1,60 @@
+package io.e3fx.launcher.experiment;
+
+import java.util.List;
+
+/** How an experiment ended. Immutable. */
+public sealed interface Outcome {
+
+    /** It ran to its end, and the cluster is healed. */
+    record Completed(boolean isAsExpected) implements Outcome {}
+
+    /** It was cancelled, and the cluster is healed. */
+    record Cancelled() implements Outcome {}
+
+    /** A step failed, and the cluster is healed. */
+    record Failed(Exception cause) implements Outcome {}
+
+    /** The cluster was stopped meanwhile, which clears all faults. */
+    record ClusterStopped() implements Outcome {}
+
+    /** These members did not recover in time. */
+    record NotHealed(List<String> members) implements Outcome {
+        public NotHealed {
+            members = List.copyOf(members);
+        }
+    }
+
+    /**
+     * It did not start, and nothing was changed.
+     *
+     * @param subjects the members or alarms that the reason is about, if any
+     */
+    record Rejected(Reason reason, List<String> subjects) implements Outcome {
+        public Rejected {
+            subjects = List.copyOf(subjects);
+        }
+
+        Rejected(Reason reason) {
+            this(reason, List.of());
+        }
+    }
+
+    /** Why an experiment does not start. */
+    enum Reason {
+        NOT_RUNNING,
+        ALREADY_RUNNING,
+        TOO_SMALL,
+        MEMBER_DOWN,
+        FAULT_ACTIVE,
+        /** Members do not respond, cannot commit a write, or disagree about the leader. */
+        UNHEALTHY,
+        ALARM,
+        DISK_FULL,
+        /** The voters are not exactly the launcher's members, so its idea of a majority would be wrong. */
+        OTHER_VOTERS,
+        /** Of a wipe only: a joining member must be given all members, and the launcher does not know the learners. */
+        LEARNERS,
+        /** Of a wipe only: these members have not fsynced all that the wiped one has committed. */
+        NOT_REPLICATED
+    }
+}

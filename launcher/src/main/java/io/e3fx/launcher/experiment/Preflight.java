@@ -1,0 +1,84 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.launcher.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.MemberState;
+import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.experiment.Outcome.Reason;
+import io.e3fx.launcher.experiment.Outcome.Rejected;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Inspects a cluster before an experiment. */
+final class Preflight {
+
+    /** On a busy cluster a follower's fsync trails the commit for a moment, so one bad sample proves nothing. */
+    private static final int MAX_SAMPLES = 5;
+
+    private Preflight() {}
+
+    /** Checks the processes, injected faults and storage. */
+    static Optional<Rejected> obstacle(KnownCluster cluster, ClusterStatus seen) throws InterruptedException {
+        if (!seen.isRunning()) {
+            return Optional.of(new Rejected(Reason.NOT_RUNNING));
+        }
+        if (seen.members().size() < Experiment.MIN_MEMBERS) {
+            return Optional.of(new Rejected(Reason.TOO_SMALL));
+        }
+        List<String> down = new ArrayList<>();
+        List<String> faulty = new ArrayList<>();
+        for (ClusterStatus.Sighted one : seen.members()) {
+            if (!(one.state() instanceof MemberState.Up)) {
+                down.add(one.member().name());
+            } else if (KnownCluster.faults(one.member(), ClientLimits.defaults())
+                    .filter(faults -> !faults.isNone())
+                    .isPresent()) {
+                faulty.add(one.member().name());
+            }
+        }
+        if (!down.isEmpty()) {
+            return Optional.of(new Rejected(Reason.MEMBER_DOWN, down));
+        }
+        if (!faulty.isEmpty()) {
+            return Optional.of(new Rejected(Reason.FAULT_ACTIVE, faulty));
+        }
+        StorageStatus storage = cluster.storage(seen);
+        if (storage.isDiskFull()) {
+            return Optional.of(new Rejected(Reason.DISK_FULL));
+        }
+        return storage.quota()
+                .map(SpaceQuota::alarms)
+                .filter(alarms -> !alarms.isEmpty())
+                .map(alarms -> new Rejected(Reason.ALARM, alarms));
+    }
+
+    /** Commits a write through each member, and reads their statuses. */
+    static Baseline baseline(Experiment experiment, ClusterLayout layout) throws InterruptedException {
+        List<String> names = layout.members().stream().map(MemberLayout::name).toList();
+        try (Probes probes = new Probes(layout, Probes.PATIENT)) {
+            for (int sample = 1; ; sample++) {
+                Map<String, RaftStatus> statuses = new HashMap<>();
+                // Backwards, so that the others are read after the target and have all that it had by then.
+                for (String name : names.reversed()) {
+                    if (probes.write(name)) {
+                        probes.status(name).ifPresent(status -> statuses.put(name, status));
+                    }
+                }
+                Baseline baseline = new Baseline(names, statuses);
+                if (sample == MAX_SAMPLES
+                        || statuses.size() < names.size()
+                        || baseline.obstacle(experiment).isEmpty()) {
+                    return baseline;
+                }
+            }
+        }
+    }
+}

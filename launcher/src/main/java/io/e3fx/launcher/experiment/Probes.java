@@ -1,0 +1,126 @@
+package io.e3fx.launcher.experiment;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.admin.AdminClient;
+import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.experiment.Observation.Operation;
+import io.e3fx.messages.RangeRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Requests to single members, none of which changes a key or revision. All but reads use the members' admin tokens, so they work
+ * while auth is enabled. Confined to one thread.
+ */
+final class Probes implements AutoCloseable {
+
+    /** Four election timeouts of a local cluster. */
+    static final Duration QUICK = Duration.ofSeconds(2);
+
+    /** Longer than a member's own request timeout. */
+    static final Duration PATIENT = Duration.ofSeconds(10);
+
+    private final ClusterLayout layout;
+    private final ClientLimits limits;
+    private final Map<String, AdminClient> admins = new HashMap<>();
+
+    Probes(ClusterLayout layout, Duration timeout) {
+        this.layout = layout;
+        this.limits = ClientLimits.defaults().withTimeouts(timeout, timeout);
+    }
+
+    /** Whether the member committed and applied an empty entry, and so all earlier ones. */
+    boolean write(String member) throws InterruptedException {
+        try {
+            admin(member).barrier();
+            return true;
+        } catch (EtcdException | IOException _) {
+            disconnect(member);
+            return false;
+        }
+    }
+
+    /** Empty if the member does not respond. */
+    Optional<RaftStatus> status(String member) throws InterruptedException {
+        try {
+            return Optional.of(admin(member).raft());
+        } catch (EtcdException | IOException _) {
+            disconnect(member);
+            return Optional.empty();
+        }
+    }
+
+    /** The one of these members that leads in the highest term. */
+    Optional<Observation.Leader> leader(List<String> members) throws InterruptedException {
+        Optional<Observation.Leader> leader = Optional.empty();
+        for (String member : members) {
+            long raftTerm = leader.map(Observation.Leader::raftTerm).orElse(-1L);
+            Optional<RaftStatus> status = status(member).filter(one -> one.isLeader() && one.raftTerm() > raftTerm);
+            if (status.isPresent()) {
+                leader = Optional.of(new Observation.Leader(member, status.get().raftTerm()));
+            }
+        }
+        return leader;
+    }
+
+    /** Sends one request and times it. Empty for a read that is denied, because auth is enabled. */
+    Optional<Observation.Request> request(String member, Operation operation) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        Optional<Boolean> served = switch (operation) {
+            case WRITE -> Optional.of(write(member));
+            case SERIALIZABLE_READ, LINEARIZABLE_READ -> read(member, operation);
+        };
+        Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+        return served.map(isServed -> new Observation.Request(member, operation, isServed, took));
+    }
+
+    private Optional<Boolean> read(String member, Operation operation) throws InterruptedException {
+        RangeRequest range = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("health"))
+                .setCountOnly(true)
+                .setSerializable(operation == Operation.SERIALIZABLE_READ)
+                .build();
+        try (V3Client client = new V3Client(
+                List.of(layout.member(member).endpoint()),
+                ClientOptions.defaults().withLimits(limits))) {
+            var _ = client.calls().ask(V3Method.RANGE, range);
+            return Optional.of(true);
+        } catch (RefusedException e) {
+            return e.error().is(ErrorCode.UNAUTHORIZED) ? Optional.empty() : Optional.of(false);
+        } catch (EtcdException _) {
+            return Optional.of(false);
+        }
+    }
+
+    private AdminClient admin(String member) throws IOException {
+        AdminClient admin = admins.get(member);
+        if (admin == null) {
+            admin = KnownCluster.admin(layout.member(member), limits);
+            admins.put(member, admin);
+        }
+        return admin;
+    }
+
+    /** Makes the next request read the member's token again, which changes with each start. */
+    void disconnect(String member) {
+        Optional.ofNullable(admins.remove(member)).ifPresent(AdminClient::close);
+    }
+
+    @Override
+    public void close() {
+        admins.values().forEach(AdminClient::close);
+    }
+}

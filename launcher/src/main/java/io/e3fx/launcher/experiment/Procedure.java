@@ -1,0 +1,248 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.experiment.ExperimentEvent.Action;
+import io.e3fx.launcher.experiment.Observation.Operation;
+import io.e3fx.launcher.experiment.Progress.CancelledException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The steps and expectations of each experiment. The caller heals whatever an exception leaves behind. Confined to one thread. */
+final class Procedure implements AutoCloseable {
+
+    /** Less than {@link Injector#GRACE}, so that the fault is still in place. */
+    private static final Duration ELECTION_DEADLINE = Duration.ofSeconds(20);
+
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration HOLD_POLL = Duration.ofMillis(250);
+
+    private final Baseline before;
+    private final Injector injector;
+    private final Progress progress;
+    private final Duration hold;
+    private final Probes quick;
+    private final Probes patient;
+    private final WriteLoop writes;
+
+    Procedure(ClusterLayout layout, Baseline before, Injector injector, Progress progress, Duration hold) {
+        this.before = before;
+        this.injector = injector;
+        this.progress = progress;
+        this.hold = hold;
+        this.quick = new Probes(layout, Probes.QUICK);
+        this.patient = new Probes(layout, Probes.PATIENT);
+        this.writes = new WriteLoop(layout);
+    }
+
+    /** Returns early, with members still {@linkplain Injector#affected affected}, if healing fails. */
+    void run(Experiment experiment) throws ClusterException, CancelledException, InterruptedException {
+        progress.observed(new Observation.Leader(before.leader(), before.raftTerm()), true);
+        switch (experiment) {
+            case KILL_LEADER -> killLeader();
+            case PARTITION_LEADER -> partitionLeader();
+            case LOSE_QUORUM -> loseQuorum();
+            case ROLLING_RESTART -> rollingRestart();
+            case SLOW_FOLLOWER -> slowFollower();
+            case WIPE_AND_REJOIN -> wipeAndRejoin();
+        }
+    }
+
+    private void killLeader() throws ClusterException, CancelledException, InterruptedException {
+        writes.via(before.followers().getFirst());
+        Duration start = injector.inject(Action.KILL, before.leader());
+        observeElection(start);
+        hold(start);
+        observeWrites(WriteTally::isAvailable);
+        if (injector.heal()) {
+            observeLeader(_ -> true);
+        }
+    }
+
+    private void partitionLeader() throws ClusterException, CancelledException, InterruptedException {
+        boolean canRead = canRead();
+        writes.via(before.followers().getFirst());
+        Duration start = injector.inject(Action.PARTITION, before.leader());
+        observeElection(start);
+        observeMinority(before.leader(), canRead);
+        hold(start);
+        observeWrites(WriteTally::isAvailable);
+        if (injector.heal()) {
+            observeLeader(_ -> true);
+        }
+    }
+
+    private void loseQuorum() throws ClusterException, CancelledException, InterruptedException {
+        boolean canRead = canRead();
+        writes.via(before.leader());
+        for (String member : before.quorumBreakers()) {
+            var _ = injector.inject(Action.PARTITION, member);
+        }
+        Duration start = progress.now();
+        Optional<Observation.Leader> leader = awaitLeader(before.names(), Optional::isEmpty);
+        progress.observed(leader.isPresent() ? leader.get() : new Observation.NoLeader(), leader.isEmpty());
+        observeMinority(before.leader(), canRead);
+        hold(start);
+        if (injector.heal()) {
+            observeLeader(_ -> true);
+            observeWrites(tally -> tally.isAvailable() && tally.writes().failed() > 0);
+        }
+    }
+
+    private void rollingRestart() throws ClusterException, CancelledException, InterruptedException {
+        for (String member : Stream.concat(before.followers().stream(), Stream.of(before.leader()))
+                .toList()) {
+            writes.via(before.others(member).getFirst());
+            var _ = injector.inject(Action.STOP, member);
+            hold(progress.now());
+            if (!injector.heal()) {
+                return;
+            }
+        }
+        observeLeader(_ -> true);
+        observeWrites(Procedure::isUnbroken);
+    }
+
+    private void slowFollower() throws ClusterException, CancelledException, InterruptedException {
+        String slow = before.target();
+        writes.via(before.leader());
+        Duration start = injector.inject(Action.DELAY, slow);
+        observeRequest(patient, before.leader(), Operation.WRITE, Observation.Request::isServed);
+        observeRequest(
+                patient,
+                slow,
+                Operation.WRITE,
+                write -> write.isServed() && write.took().compareTo(Experiment.DELAY) >= 0);
+        announceHold(start);
+        OptionalLong maxLag = OptionalLong.empty();
+        do {
+            // The leader first, so that the time between the two requests cannot count as lag.
+            Optional<RaftStatus> leader = quick.status(before.leader());
+            Optional<RaftStatus> follower = quick.status(slow);
+            if (leader.isPresent() && follower.isPresent()) {
+                maxLag = OptionalLong.of(Math.max(
+                        maxLag.orElse(0),
+                        leader.get().committedIndex() - follower.get().appliedIndex()));
+            }
+        } while (keepsHolding(start));
+        maxLag.ifPresent(entries -> progress.observed(new Observation.Lag(slow, entries), entries > 0));
+        observeLeader(leader -> leader.raftTerm() == before.raftTerm());
+        observeWrites(Procedure::isUnbroken);
+        var _ = injector.heal();
+    }
+
+    private void wipeAndRejoin() throws ClusterException, CancelledException, InterruptedException {
+        String wiped = before.target();
+        writes.via(before.leader());
+        var _ = injector.inject(Action.WIPE, wiped);
+        if (injector.heal()) {
+            patient.status(wiped)
+                    .ifPresent(status -> progress.observed(new Observation.Rejoined(wiped, status.memberId()), true));
+            observeLeader(_ -> true);
+            observeWrites(Procedure::isUnbroken);
+        }
+    }
+
+    private static boolean isUnbroken(WriteTally tally) {
+        return tally.writes().failed() == 0;
+    }
+
+    /** Asked before the fault, while a denial cannot be mistaken for an outage. */
+    private boolean canRead() throws InterruptedException {
+        return patient.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
+    }
+
+    private void observeMinority(String member, boolean canRead) throws CancelledException, InterruptedException {
+        if (canRead) {
+            observeRequest(quick, member, Operation.SERIALIZABLE_READ, Observation.Request::isServed);
+            observeRequest(quick, member, Operation.LINEARIZABLE_READ, read -> !read.isServed());
+        } else {
+            progress.observed(new Observation.ReadsSkipped(), true);
+        }
+        observeRequest(quick, member, Operation.WRITE, write -> !write.isServed());
+    }
+
+    private void observeRequest(
+            Probes probes, String member, Operation operation, Predicate<Observation.Request> expectation)
+            throws CancelledException, InterruptedException {
+        progress.checkCancelled();
+        probes.request(member, operation).ifPresent(request -> progress.observed(request, expectation.test(request)));
+    }
+
+    private void observeElection(Duration start) throws CancelledException, InterruptedException {
+        awaitLeader(before.followers(), Optional::isPresent)
+                .ifPresentOrElse(
+                        leader -> progress.observed(
+                                new Observation.Elected(leader.member(), leader.raftTerm(), progress.since(start)),
+                                true),
+                        () -> progress.observed(new Observation.NoLeader(), false));
+    }
+
+    private void observeLeader(Predicate<Observation.Leader> expectation)
+            throws CancelledException, InterruptedException {
+        before.names().forEach(quick::disconnect);
+        awaitLeader(before.names(), Optional::isPresent)
+                .ifPresentOrElse(
+                        leader -> progress.observed(leader, expectation.test(leader)),
+                        () -> progress.observed(new Observation.NoLeader(), false));
+    }
+
+    private void observeWrites(Predicate<WriteTally> expectation) throws InterruptedException {
+        WriteTally tally = writes.write();
+        progress.observed(tally.writes(), expectation.test(tally));
+    }
+
+    /** The leader among these members, when the condition holds or the deadline has passed. */
+    private Optional<Observation.Leader> awaitLeader(
+            List<String> members, Predicate<Optional<Observation.Leader>> condition)
+            throws CancelledException, InterruptedException {
+        Duration start = progress.now();
+        while (true) {
+            Optional<Observation.Leader> leader = quick.leader(members);
+            if (condition.test(leader) || progress.since(start).compareTo(ELECTION_DEADLINE) > 0) {
+                return leader;
+            }
+            pause(POLL);
+        }
+    }
+
+    private void hold(Duration start) throws CancelledException, InterruptedException {
+        announceHold(start);
+        while (keepsHolding(start)) {
+            progress.checkCancelled();
+        }
+    }
+
+    private void announceHold(Duration start) {
+        Duration remaining = hold.minus(progress.since(start));
+        if (remaining.isPositive()) {
+            progress.holding(remaining);
+        }
+    }
+
+    /** Waits a moment, and returns whether hold time remains. */
+    private boolean keepsHolding(Duration start) throws CancelledException, InterruptedException {
+        pause(HOLD_POLL);
+        return progress.since(start).compareTo(hold) < 0;
+    }
+
+    /** Stopping the cluster cancels the experiment. */
+    private void pause(Duration time) throws CancelledException, InterruptedException {
+        progress.pause(time);
+        if (!injector.isClusterRunning()) {
+            throw new CancelledException();
+        }
+    }
+
+    @Override
+    public void close() {
+        writes.close();
+        quick.close();
+        patient.close();
+    }
+}

@@ -1,0 +1,63 @@
+package io.e3fx.launcher.experiment;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The clock, listener and cancellation of one run. Only {@link #cancel} is for other threads. */
+final class Progress {
+
+    /** Unwinds a cancelled experiment. Interruption is not used for that, because it would abort a wipe halfway. */
+    static final class CancelledException extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private final Consumer<ExperimentEvent> listener;
+    private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final long startNanos = System.nanoTime();
+    private boolean isAsExpected = true;
+
+    Progress(Consumer<ExperimentEvent> listener) {
+        this.listener = listener;
+    }
+
+    Duration now() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    Duration since(Duration earlier) {
+        return now().minus(earlier);
+    }
+
+    void acting(ExperimentEvent.Action action, String member) {
+        listener.accept(new ExperimentEvent.Acting(now(), action, member));
+    }
+
+    void holding(Duration remaining) {
+        listener.accept(new ExperimentEvent.Holding(now(), remaining));
+    }
+
+    void observed(Observation observation, boolean isExpected) {
+        isAsExpected &= isExpected;
+        listener.accept(new ExperimentEvent.Observed(now(), observation, isExpected));
+    }
+
+    boolean isAsExpected() {
+        return isAsExpected;
+    }
+
+    void cancel() {
+        cancelled.countDown();
+    }
+
+    void checkCancelled() throws CancelledException, InterruptedException {
+        pause(Duration.ZERO);
+    }
+
+    void pause(Duration time) throws CancelledException, InterruptedException {
+        if (cancelled.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new CancelledException();
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.e3fx.launcher.experiment;
+
+import io.e3fx.launcher.cluster.ClusterLayout;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Writes through one member, one empty entry at a time, on a thread of its own. Thread-safe. */
+final class WriteLoop implements AutoCloseable {
+
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+
+    private final Thread thread = Thread.ofVirtual().name("experiment-writes").unstarted(this::loop);
+
+    /** Held during a write; guards the fields below. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private final Probes probes;
+    private Optional<String> member = Optional.empty();
+    private WriteTally tally = WriteTally.EMPTY;
+
+    WriteLoop(ClusterLayout layout) {
+        probes = new Probes(layout, Probes.QUICK);
+    }
+
+    /** Starts writing through this member; returns when no write to another one is in flight. */
+    void via(String next) {
+        lock.lock();
+        try {
+            if (member.isEmpty()) {
+                thread.start();
+            }
+            probes.disconnect(next);
+            member = Optional.of(next);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Writes once more, so that the result includes the present. */
+    WriteTally write() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            long sentNanos = System.nanoTime();
+            boolean isAcknowledged = probes.write(member.orElseThrow());
+            tally = tally.after(sentNanos, System.nanoTime(), isAcknowledged);
+            return tally;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void loop() {
+        try {
+            while (true) {
+                var _ = write();
+                Thread.sleep(INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            // Closed.
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        lock.lock();
+        try {
+            probes.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.e3fx.launcher.cli;
+
+import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.NodeStatus;
+import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.experiment.Experiment;
+import io.e3fx.launcher.experiment.ExperimentRun;
+import io.e3fx.launcher.experiment.Outcome;
+import java.io.BufferedReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code e3fx experiment} on one cluster that has v3 auth enabled. The app's tests run every experiment. */
+@Tag("long")
+@Timeout(300)
+class ExperimentIT {
+
+    @TempDir
+    static Path home;
+
+    private static LocalCluster cluster;
+    private static KnownCluster known;
+
+    @BeforeAll
+    static void start() throws Exception {
+        known = new KnownCluster(ClusterFixture.prepare(home.resolve("clusters").resolve("default")));
+        cluster = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {});
+        cluster.start();
+        cluster.awaitReady(PATIENCE);
+        MemberLayout first = cluster.layout().members().getFirst();
+        AuthIT.enableAuth(first, "v3");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void awaitHealthy() throws Exception {
+        ClusterFixture.await(
+                "healthy", PATIENCE, () -> CommandRun.of(home, "status").status() == 0);
+    }
+
+    @Test
+    void listsTheExperimentsAndChecksItsArguments() {
+        assertThat(run().out()).contains("kill-leader", "wipe-and-rejoin");
+        assertThat(JsonShape.of(run("--json").out()).types()).containsOnlyKeys("name", "expectation");
+        assertThat(run("--help").out()).contains("kill-leader");
+        assertThat(run("nothing").err()).contains("kill-leader");
+        assertThat(run("kill-leader", "--hold", "31m").status()).isEqualTo(ExitCode.USAGE);
+        assertThat(run("wipe-and-rejoin").err()).contains("--yes");
+    }
+
+    @Test
+    void needsNoPasswordAndPrintsTheDocumentedJson() throws Exception {
+        CommandRun ran = run("lose-quorum", "--hold", "1ms", "--json");
+
+        assertThat(ran.status()).as(ran.out()).isIn(ExitCode.OK, ExitCode.UNEXPECTED);
+        assertThat(ran.out()).contains("\"no-leader\"", "\"reads-skipped\"", "\"served\":false", "\"caught-up\"");
+        Map<String, Set<String>> documented = CommandDocument.json("experiment").types();
+        assertThat(JsonShape.of(ran.out()).types())
+                .containsOnlyKeys(documented.keySet())
+                .allSatisfy((field, types) ->
+                        assertThat(documented.get(field)).as(field).containsAll(types));
+        assertNoFaults();
+    }
+
+    @Test
+    void leavesAClusterWithAnotherFaultAlone() throws Exception {
+        cluster.carryOut(new Order.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
+        try {
+            CommandRun ran = run("kill-leader");
+
+            assertThat(ran.status()).isEqualTo(ExitCode.FAILED);
+            assertThat(ran.err()).contains("a fault is active on etcd2");
+            assertThat(known.look().quorum().running()).isEqualTo(3);
+        } finally {
+            cluster.carryOut(new Order.Heal(Optional.empty()));
+        }
+    }
+
+    @Test
+    void excludesOtherExperimentsAndHealsWhenItIsTerminated() throws Exception {
+        Process process = CommandProcess.builder(home, "experiment", "partition-leader", "--hold", "10m")
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader out = process.inputReader()) {
+            assertThat(out.lines().anyMatch(line -> line.contains("Holding"))).isTrue();
+            assertThat(new ExperimentRun(known, Experiment.KILL_LEADER, Duration.ofSeconds(1), _ -> {}).run())
+                    .isEqualTo(new Outcome.Rejected(Outcome.Reason.ALREADY_RUNNING, List.of()));
+
+            // Runs the same shutdown hook as Ctrl+C, and keeps the output open.
+            process.toHandle().destroy();
+
+            assertThat(out.lines()).anyMatch(line -> line.contains("Healing"));
+            assertNoFaults();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void theOwnerRestartsAMemberThatAKilledExperimentLeftDown() throws Exception {
+        assertThat(cluster.quorum().running()).isEqualTo(3);
+        cluster.kill("etcd3");
+        assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");
+
+        known.give(new Order.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
+
+        ClusterFixture.await("restarted", PATIENCE, () -> cluster.status("etcd3") instanceof NodeStatus.Running);
+    }
+
+    private static void assertNoFaults() throws InterruptedException {
+        for (MemberLayout member : cluster.layout().members()) {
+            assertThat(KnownCluster.faults(member, ClientLimits.defaults()))
+                    .hasValueSatisfying(faults -> assertThat(faults.isNone()).isTrue());
+        }
+    }
+
+    private static CommandRun run(String... arguments) {
+        return CommandRun.of(
+                home,
+                Stream.concat(Stream.of("experiment"), Stream.of(arguments)).toArray(String[]::new));
+    }
+}

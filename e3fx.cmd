@@ -12,7 +12,7 @@ call :try "%JAVA_HOME%"
 for /f "delims=" %%J in ('where java 2^>nul') do call :trybin "%%~dpJ."
 for /d %%D in ("%ProgramFiles%\Java\*" "%ProgramFiles%\Eclipse Adoptium\*" "%ProgramFiles%\Microsoft\*" "%ProgramFiles%\Zulu\*" "%ProgramFiles%\Amazon Corretto\*" "%ProgramFiles%\BellSoft\*" "%USERPROFILE%\.jdks\*" "%USERPROFILE%\.sdkman\candidates\java\*" "%USERPROFILE%\scoop\apps\*") do call :try "%%~D"
 if not defined JDK (
-  echo e3fx: a JDK %WANTED% or newer is needed and none was found: install one ^(https://adoptium.net^) or set JAVA_HOME 1>&2
+  echo e3fx: JDK %WANTED% or newer is required, but none was found: install one ^(https://adoptium.net^) or set JAVA_HOME 1>&2
   exit /b 1
 )
 
@@ -61,11 +61,11 @@ rem Each build is run from a folder of its own, so that a new one never touches 
 :build
 where mvn >nul 2>nul
 if errorlevel 1 (
-  echo e3fx: Maven 3.8 or newer is needed to build e3fx and there is no mvn in the PATH: install it 1>&2
+  echo e3fx: building e3fx requires Maven 3.8 or newer, but mvn is not in the PATH: install Maven 1>&2
   exit /b 1
 )
 if not exist "%RUNS%" mkdir "%RUNS%"
-if exist "%RUNS%\current" (echo Building e3fx ^(its sources changed^)... 1>&2) else (echo Building e3fx ^(first time, a few minutes^)... 1>&2)
+if exist "%RUNS%\current" (echo Building e3fx ^(sources changed^)... 1>&2) else (echo Building e3fx ^(first time, a few minutes^)... 1>&2)
 type nul > "%RUNS%\begun"
 set "JAVA_HOME=%JDK%"
 call mvn -B -f "%ROOT%\pom.xml" -P "!format" -Dlint.skip -Dmaven.test.skip=true package 1>&2

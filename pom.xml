@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>e3fx</name>
-  <description>Desktop app and local clusters for people who work with etcd</description>
+  <description>Desktop app and local clusters for etcd</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -204,7 +204,7 @@
                     <argument>--type</argument><argument>app-image</argument>
                     <argument>--name</argument><argument>e3fx</argument>
                     <argument>--app-version</argument><argument>${image.version}</argument>
-                    <argument>--description</argument><argument>Desktop app and local clusters for people who work with etcd</argument>
+                    <argument>--description</argument><argument>Desktop app and local clusters for etcd</argument>
                     <argument>--runtime-image</argument><argument>${project.build.directory}/runtime</argument>
                     <argument>--input</argument><argument>${project.build.directory}/image-input</argument>
                     <!-- Beside the app, not on its class path: a node is a process of its own. -->

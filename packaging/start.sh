@@ -10,14 +10,14 @@ fail() {
 check_display() {
     [ "$(uname -s)" = Linux ] || return 0
     if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
-        fail "there is no display for the app (DISPLAY and WAYLAND_DISPLAY are not set); a cluster without a window: $0 up"
+        fail "there is no display for the app (DISPLAY and WAYLAND_DISPLAY are not set); to start a cluster without the app, run: $0 up"
     fi
     PATH=$PATH:/sbin:/usr/sbin ldconfig -p 2>/dev/null | grep -q 'libgtk-3\.so\.0' && return 0
     for library in /usr/lib/*/libgtk-3.so.0 /usr/lib/libgtk-3.so.0 /usr/lib64/libgtk-3.so.0 \
         /lib/*/libgtk-3.so.0 /usr/local/lib/libgtk-3.so.0 /run/current-system/sw/lib/libgtk-3.so.0; do
         [ -e "$library" ] && return 0
     done
-    fail "the app needs the GTK 3 library (libgtk-3.so.0; Debian: apt install libgtk-3-0); a cluster without a window: $0 up"
+    fail "the app needs the GTK 3 library (libgtk-3.so.0; Debian: apt install libgtk-3-0); to start a cluster without the app, run: $0 up"
 }
 
 # Java names files by the locale. That of C, which cron and containers have, knows ASCII alone.

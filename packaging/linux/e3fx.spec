@@ -1,7 +1,7 @@
 Name: e3fx
 Version: %{version}
 Release: 1
-Summary: Desktop app and local clusters for people who work with etcd
+Summary: Desktop app and local clusters for etcd
 License: Apache-2.0
 AutoReqProv: no
 Requires: libgtk-3.so.0()(64bit) libGL.so.1()(64bit) libXtst.so.6()(64bit) libXxf86vm.so.1()(64bit)
@@ -13,7 +13,7 @@ Requires: libgtk-3.so.0()(64bit) libGL.so.1()(64bit) libXtst.so.6()(64bit) libXx
 %global _binary_payload w6.gzdio
 
 %description
-It browses and edits the keys of any cluster, and runs members that speak etcd's APIs on this machine.
+Browse and edit the keys of any etcd cluster, and run etcd-compatible members on this machine.
 
 %install
 cp -a %{tree}/. %{buildroot}

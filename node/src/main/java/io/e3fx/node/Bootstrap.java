@@ -74,10 +74,9 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         }
         if (told.membership().member(id).flatMap(ClusterMember::data).isPresent()
                 || told.met().containsKey(id)) {
-            throw new IOException("member "
-                    + id
-                    + " has already been bootstrapped: its votes are in another data directory. Without that it must"
-                    + " not come back: remove the member and add it again");
+            throw new IOException(
+                    "member " + id + " has already been bootstrapped: its votes are recorded in another data directory,"
+                            + " and it must not rejoin without them. Remove the member and add it again");
         }
     }
 

@@ -49,7 +49,7 @@ record ClientListeners(NodeConfig config) {
                 server.start("metrics");
                 servers.add(server);
             } catch (IOException e) {
-                LOG.warn("--listen-metrics-urls: {} is not served: {}", url, e.getMessage());
+                LOG.warn("--listen-metrics-urls: cannot listen on {}: {}", url, e.getMessage());
             }
         }
         return servers;

@@ -28,10 +28,10 @@ record FatalMessage(String line, Optional<Throwable> trace) {
         if (diskFull.isPresent()) {
             // The cause comes first, because the log file may be on that disk and take only part of the line.
             return new FatalMessage(
-                    diskFull.get() + ": free disk space, then start this member again; " + what, Optional.empty());
+                    diskFull.get() + ": free disk space, then restart this member; " + what, Optional.empty());
         }
         return failure instanceof IOException
-                ? new FatalMessage("this member ends: " + what + ": " + failure.getMessage(), Optional.empty())
-                : new FatalMessage("this member ends: " + what, Optional.of(failure));
+                ? new FatalMessage("this member is exiting: " + what + ": " + failure.getMessage(), Optional.empty())
+                : new FatalMessage("this member is exiting: " + what, Optional.of(failure));
     }
 }

@@ -355,7 +355,7 @@ final class Node implements AutoCloseable {
                 folder.leave();
             } catch (IOException e) {
                 // The next start learns it from the others again.
-                log.warn("cannot note that this member was removed: {}", e.toString());
+                log.warn("cannot record that this member was removed: {}", e.toString());
             }
             terminationListener.removed();
         }
@@ -369,7 +369,7 @@ final class Node implements AutoCloseable {
             try {
                 opened.pop().close();
             } catch (Exception e) {
-                log.warn("while stopping", e);
+                log.warn("error during shutdown", e);
             }
         }
     }

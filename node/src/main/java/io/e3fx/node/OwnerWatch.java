@@ -46,12 +46,12 @@ final class OwnerWatch {
         if (stay.filter(Files::exists).isEmpty()) {
             return;
         }
-        log.info("the owner has gone, and this member stays");
+        log.info("the owner process exited; this member is detached and keeps running");
         Path lock = stay.get().resolveSibling("lock");
         while (Files.exists(stay.get()) || isHeld(lock)) {
             Thread.sleep(interval);
         }
-        log.info("this member is not to stay any more, and nobody owns it");
+        log.info("this member is no longer detached and has no owner process");
     }
 
     /** Whether a process holds the lock, or the system does not tell. */

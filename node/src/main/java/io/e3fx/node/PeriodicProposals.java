@@ -116,10 +116,10 @@ final class PeriodicProposals implements AutoCloseable {
                     consensus.applied().state().membership().clusterId());
         } else {
             log.warn(
-                    "not published yet: {}{}",
+                    "member attributes not published yet: {}{}",
                     committed == null
                             ? String.valueOf(failure == null ? null : failure.getMessage())
-                            : committed.outcome(),
+                            : committed.outcome().orElseThrow(),
                     consensus.leadership().leader().isEmpty() ? NO_LEADER_HINT : "");
         }
         try {
@@ -151,7 +151,7 @@ final class PeriodicProposals implements AutoCloseable {
             log.debug("closed during a tick", e);
         } catch (RuntimeException e) {
             // The ticker must go on: without it nothing would ever expire.
-            log.warn("regular proposals failed", e);
+            log.warn("periodic proposals failed", e);
         }
     }
 

@@ -57,7 +57,7 @@ final class SavedReadCounts implements AutoCloseable {
                     file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(text.getBytes(US_ASCII)));
             saved = now;
         } catch (IOException e) {
-            log.warn("counters of reads not saved file={}: {}", file, e.toString());
+            log.warn("cannot save read counters file={}: {}", file, e.toString());
         }
     }
 
@@ -76,7 +76,7 @@ final class SavedReadCounts implements AutoCloseable {
             return new ReadCounts.Reading(
                     Long.parseLong(lines.getProperty(FOUND, "")), Long.parseLong(lines.getProperty(MISSED, "")));
         } catch (IOException | IllegalArgumentException e) {
-            log.warn("counters of reads begin at 0, unreadable file={}: {}", file, e.toString());
+            log.warn("cannot load read counters, starting at 0 file={}: {}", file, e.toString());
             return ReadCounts.Reading.NONE;
         }
     }

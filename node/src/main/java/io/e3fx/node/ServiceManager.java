@@ -53,11 +53,11 @@ record ServiceManager(String socket) {
                     .invokeExact(descriptor, message, message.byteSize(), 0, address, (int) address.byteSize());
             int _ = (int) function("close", JAVA_INT, JAVA_INT).invokeExact(descriptor);
             if (sent != READY.length) {
-                log.warn("{} {} takes no message", VARIABLE, socket);
+                log.warn("cannot send the readiness notification {}={}", VARIABLE, socket);
             }
         } catch (Throwable e) {
             // Functions of the system are declared to throw anything.
-            log.warn("{} {} can't be told that this member serves", VARIABLE, socket, e);
+            log.warn("readiness notification failed {}={}", VARIABLE, socket, e);
         }
     }
 

@@ -10,18 +10,18 @@ final class FatalMessageTest {
     @Test
     void aFullDiskIsOneLineWithoutATrace() {
         assertThat(FatalMessage.of(
-                        "the log cannot be written (in /data/member/wal)",
+                        "cannot write the Raft log (in /data/member/wal)",
                         new IllegalStateException("task failed", new IOException("No space left on device"))))
                 .isEqualTo(new FatalMessage(
-                        "No space left on device: free disk space, then start this member again; the log cannot be written (in /data/member/wal)",
+                        "No space left on device: free disk space, then restart this member; cannot write the Raft log (in /data/member/wal)",
                         Optional.empty()));
     }
 
     @Test
     void aMistakeOfOurOwnKeepsItsTrace() {
         IllegalStateException mistake = new IllegalStateException("what is due does not exist");
-        assertThat(FatalMessage.of("entry 7 of the log cannot be applied", mistake))
+        assertThat(FatalMessage.of("cannot apply Raft log entry 7", mistake))
                 .isEqualTo(new FatalMessage(
-                        "this member ends: entry 7 of the log cannot be applied", Optional.of(mistake)));
+                        "this member is exiting: cannot apply Raft log entry 7", Optional.of(mistake)));
     }
 }

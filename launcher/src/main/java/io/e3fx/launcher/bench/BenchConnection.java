@@ -30,7 +30,7 @@ abstract class BenchConnection implements AutoCloseable {
             throw e;
         } catch (IOException | UnresolvedAddressException e) {
             channel.close();
-            throw new IOException(member + " cannot be reached: " + e.getMessage(), e);
+            throw new IOException(member + " is unreachable: " + e.getMessage(), e);
         }
     }
 
@@ -57,7 +57,7 @@ abstract class BenchConnection implements AutoCloseable {
             boolean mayHaveMore = in.limit() == in.capacity();
             in.compact();
             if (!in.hasRemaining()) {
-                throw new IOException(member + " gave a longer answer than expected");
+                throw new IOException(member + " sent a longer response than expected");
             }
             if (!mayHaveMore) {
                 return answers;

@@ -133,7 +133,7 @@ public final class Generator implements AutoCloseable {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new IOException(connections.getFirst().member + " did not answer for long");
+            throw new IOException(connections.getFirst().member + " did not respond in time");
         }
         int ended = 0;
         for (SelectionKey key : selector.selectedKeys()) {

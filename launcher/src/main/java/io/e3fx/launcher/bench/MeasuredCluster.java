@@ -42,7 +42,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
         try (ClusterClient client = ClusterClients.open(api, endpoints, ClientOptions.defaults())) {
             for (Endpoint endpoint : endpoints) {
                 if (endpoint.isSecure()) {
-                    throw new IOException(endpoint + ": only endpoints without TLS are measured");
+                    throw new IOException(endpoint + ": endpoints with TLS cannot be benchmarked");
                 }
                 if (client.via(endpoint).stats().value().role() == MemberStats.Role.LEADER) {
                     leader = Optional.of(endpoint);
@@ -52,7 +52,7 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
             }
         }
         Endpoint leading = leader.orElseThrow(
-                () -> new IOException("none of these is the leader, so name all members: " + endpoints));
+                () -> new IOException("none of these endpoints is the leader; specify all members: " + endpoints));
         Optional<Endpoint> follower = followers.stream().findFirst();
         return switch (api) {
             case V2 -> new MeasuredV2(leading, follower);

@@ -21,7 +21,7 @@ final class MeasuredV2 extends MeasuredCluster {
             case PUT, PUT_FOLLOWER -> generator(member, connections, puts(member));
             case GET -> reading(member, connections, "");
             case QUORUM_GET, QUORUM_GET_FOLLOWER -> reading(member, connections, "?quorum=true");
-            case TXN, WATCH, LEASE, RANGE -> throw new IllegalArgumentException(load + " is no load of v2");
+            case TXN, WATCH, LEASE, RANGE -> throw new IllegalArgumentException(load + " is not a v2 workload");
         };
     }
 

@@ -15,7 +15,7 @@ public record Rounds(int count, Duration time) {
 
     public Rounds {
         if (count < 1 || !time.isPositive()) {
-            throw new IllegalArgumentException("there must be a round, and some time for it");
+            throw new IllegalArgumentException("the number of rounds and their duration must be positive");
         }
     }
 

@@ -49,7 +49,7 @@ final class V2Connection extends BenchConnection {
 
     private boolean takeBody(ByteBuffer received, int start, int body, int length) throws IOException {
         if (length < 0) {
-            throw new IOException(member + " gave an answer without a length");
+            throw new IOException(member + " sent a response without Content-Length");
         }
         if (received.limit() < body + length) {
             return false;
@@ -58,7 +58,7 @@ final class V2Connection extends BenchConnection {
         if (received.get(start + STATUS_AT) != '2') {
             byte[] text = new byte[length];
             received.get(body, text);
-            throw new IOException(member + " refused a request: " + new String(text, StandardCharsets.UTF_8).strip());
+            throw new IOException(member + " rejected a request: " + new String(text, StandardCharsets.UTF_8).strip());
         }
         return true;
     }

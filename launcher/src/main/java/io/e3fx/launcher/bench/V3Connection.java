@@ -102,7 +102,7 @@ final class V3Connection extends BenchConnection {
                 case DATA -> answers += takeData(received, end);
                 case HEADERS -> answers += (flags & END_STREAM) == 0 ? 0 : endCall(received, end);
                 case SETTINGS, PING -> acknowledge(received, start, end, flags);
-                case RST_STREAM, GOAWAY -> throw new IOException(member + " ended a call");
+                case RST_STREAM, GOAWAY -> throw new IOException(member + " aborted a call");
                 default -> {}
             }
             received.position(end);
@@ -149,13 +149,13 @@ final class V3Connection extends BenchConnection {
             HttpFields fields = decoded(trailers);
             if (!"0".equals(fields.get("grpc-status"))) {
                 throw new IOException(member
-                        + " refused a call: "
-                        + Optional.ofNullable(fields.get("grpc-message")).orElse("no reason"));
+                        + " rejected a call: "
+                        + Optional.ofNullable(fields.get("grpc-message")).orElse("no reason given"));
             }
             goodTrailers = trailers;
         }
         if (calls == Calls.ONE_FOR_ALL) {
-            throw new IOException(member + " ended a call");
+            throw new IOException(member + " aborted a call");
         }
         return 1;
     }
@@ -164,7 +164,7 @@ final class V3Connection extends BenchConnection {
         try {
             return decoder.decode(ByteBuffer.wrap(block)).getHttpFields();
         } catch (HpackException.SessionException | HpackException.StreamException e) {
-            throw new IOException(member + " gave headers that cannot be read", e);
+            throw new IOException(member + " sent invalid headers", e);
         }
     }
 

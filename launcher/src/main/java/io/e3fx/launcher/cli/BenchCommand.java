@@ -36,15 +36,15 @@ import tools.jackson.core.JsonGenerator;
 @Command(
         name = "bench",
         description = {
-            "Measure how quickly a cluster answers, by itself or beside another one.",
-            "All keys that this writes are below " + MeasuredCluster.PREFIX + " and are removed at the end."
+            "Benchmark a cluster, or compare two clusters.",
+            "All keys are written under the prefix " + MeasuredCluster.PREFIX + " and deleted afterwards."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
             "0:done",
-            "1:a member cannot be reached or refused a request, or there is no such cluster",
-            "2:wrong arguments",
-            "3:the cluster does not run"
+            "1:a member is unreachable or rejected a request, or the cluster does not exist",
+            "2:invalid arguments",
+            "3:the cluster is not running"
         },
         footer = {
             "",
@@ -69,36 +69,36 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--endpoints",
             paramLabel = "URL[,URL]",
-            description = "The members' client URLs, instead of a local cluster.")
+            description = "Client URLs of the members to benchmark instead of a local cluster.")
     private Optional<String> endpoints = Optional.empty();
 
     @Option(
             names = "--compare",
             paramLabel = "URL[,URL]",
-            description = "Those of another cluster, which is measured in turn with the first.")
+            description = "Client URLs of a second cluster; the two are measured in alternating rounds.")
     private Optional<String> compared = Optional.empty();
 
-    @Option(names = "--api", paramLabel = "2|3", description = "etcd's API (default: 3).")
+    @Option(names = "--api", paramLabel = "2|3", description = "The etcd API version (default: 3).")
     private int api = 3;
 
     @Option(
             names = {"-l", "--load"},
             paramLabel = "LOAD",
             split = ",",
-            description = "What to measure: ${COMPLETION-CANDIDATES} (default: all of the API).")
+            description = "Workloads to run: ${COMPLETION-CANDIDATES} (default: all that the API supports).")
     private Load[] loads = {};
 
     @Option(
             names = {"-n", "--connections"},
             paramLabel = "N",
             split = ",",
-            description = "How many ask at the same time (default: what suits the load).")
+            description = "Number of concurrent connections (default: depends on the workload).")
     private int[] connections = {};
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "How many rounds the medians are of (default: ${DEFAULT-VALUE}).",
+            description = "Number of rounds; results are medians (default: ${DEFAULT-VALUE}).",
             defaultValue = "5")
     private int rounds = 5;
 
@@ -106,13 +106,13 @@ final class BenchCommand implements Callable<Integer> {
             names = "--time",
             paramLabel = "TIME",
             converter = TimeSpanOption.class,
-            description = "How long each round takes (default: ${DEFAULT-VALUE}).",
+            description = "Duration of each round (default: ${DEFAULT-VALUE}).",
             defaultValue = "1s")
     private Duration time = Duration.ofSeconds(1);
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask before members on other machines are put under load.")
+            description = "Do not prompt before putting remote members under load.")
     private boolean yes;
 
     @Spec
@@ -163,15 +163,15 @@ final class BenchCommand implements Callable<Integer> {
 
     private Rounds wanted() {
         if (api != 2 && api != 3) {
-            throw wrong("--api is 2 or 3");
+            throw wrong("--api must be 2 or 3");
         }
         for (Load load : loads) {
             if (!load.isIn(api())) {
-                throw wrong("there is no load '" + load + "' of the " + api() + " API");
+                throw wrong("workload '" + load + "' is not available for the " + api() + " API");
             }
         }
         if (Arrays.stream(connections).anyMatch(n -> n < 1 || n > MOST_CONNECTIONS)) {
-            throw wrong("--connections are 1 to " + MOST_CONNECTIONS);
+            throw wrong("--connections must be between 1 and " + MOST_CONNECTIONS);
         }
         try {
             return new Rounds(rounds, time);
@@ -195,7 +195,7 @@ final class BenchCommand implements Callable<Integer> {
     private List<Endpoint> first() throws CommandFailure, ClusterException {
         if (endpoints.isPresent()) {
             if (cluster.name().isPresent()) {
-                throw wrong("name a local cluster or --endpoints, not both");
+                throw wrong("specify either a local cluster or --endpoints, not both");
             }
             return parsed("--endpoints", endpoints.get());
         }
@@ -212,13 +212,14 @@ final class BenchCommand implements Callable<Integer> {
         if (yes || members.stream().allMatch(BenchCommand::isHere)) {
             return;
         }
-        String what = "all the load that " + members + " can take";
+        String what = "maximum load on " + members;
         if (!place.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "this means " + what + ": say --yes, since there is no terminal to ask on");
+                    ExitCode.FAILED,
+                    "this puts " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
-        if (!place.console().confirm("This means " + what + ". Go on?")) {
-            throw new CommandFailure(ExitCode.FAILED, "nothing was measured");
+        if (!place.console().confirm("This puts " + what + ". Continue?")) {
+            throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was measured");
         }
     }
 
@@ -247,7 +248,7 @@ final class BenchCommand implements Callable<Integer> {
         List<Load> chosen = List.of(loads);
         for (Load load : chosen) {
             if (!clusters.stream().allMatch(cluster -> cluster.has(load))) {
-                throw wrong("there is no follower among the endpoints for " + load);
+                throw wrong("the endpoints include no follower, which is required for " + load);
             }
         }
         if (chosen.isEmpty()) {
@@ -271,11 +272,8 @@ final class BenchCommand implements Callable<Integer> {
         PrintStream out = place.console().out();
         if (!json.isWanted()) {
             for (MeasuredCluster cluster : clusters) {
-                out.println("Writes keys below "
-                        + MeasuredCluster.PREFIX
-                        + " through "
-                        + cluster.leader()
-                        + ", the leader, and removes them at the end.");
+                out.println("Writing keys under " + MeasuredCluster.PREFIX + " through the leader, " + cluster.leader()
+                        + ". They are deleted afterwards.");
             }
             out.println(headings(clusters.size()));
         }

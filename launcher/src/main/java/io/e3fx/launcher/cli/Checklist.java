@@ -33,7 +33,7 @@ final class Checklist {
 
     private final SequencedMap<String, Item> items = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
-    private Item leader = new Item(Step.WAITING, "a leader");
+    private Item leader = new Item(Step.WAITING, "leader election");
 
     /** Takes the members in, which nothing has happened to. */
     void begin(ClusterLayout layout) {
@@ -47,19 +47,18 @@ final class Checklist {
             case ClusterEvent.PortShifted _, ClusterEvent.PortsOfOther _ -> notes.add(EventWords.of(event));
             case ClusterEvent.PortsChosen(var member, var ports) -> put(member, Step.WAITING, EventWords.ports(ports));
             case ClusterEvent.ProcessStarted(var member, var pid) ->
-                put(member, Step.UNDER_WAY, "starting, process " + pid);
+                put(member, Step.UNDER_WAY, "starting, PID " + pid);
             case ClusterEvent.ProcessFound(var member, var pid) ->
-                put(member, Step.UNDER_WAY, "runs already, process " + pid);
+                put(member, Step.UNDER_WAY, "already running, PID " + pid);
             case ClusterEvent.Listening(var member, var endpoint) ->
                 put(member, Step.UNDER_WAY, "listening at " + endpoint);
             case ClusterEvent.Ready(var member, var endpoint) -> put(member, Step.DONE, "ready at " + endpoint);
-            case ClusterEvent.LeaderKnown(var member) -> leader = new Item(Step.DONE, member + " leads");
+            case ClusterEvent.LeaderKnown(var member) -> leader = new Item(Step.DONE, member + " is the leader");
             case ClusterEvent.Paused(var member) -> put(member, Step.UNDER_WAY, "paused");
-            case ClusterEvent.Resumed(var member) -> put(member, Step.UNDER_WAY, "goes on");
+            case ClusterEvent.Resumed(var member) -> put(member, Step.UNDER_WAY, "resumed");
             case ClusterEvent.Stopped(var member) -> put(member, Step.FAILED, "stopped");
-            case ClusterEvent.StillStarting(var member) ->
-                put(member, Step.UNDER_WAY, "does not serve yet, still waiting for it");
-            case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "ended");
+            case ClusterEvent.StillStarting(var member) -> put(member, Step.UNDER_WAY, "not ready yet, still waiting");
+            case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "exited");
             case ClusterEvent.Added(var member, var _) -> put(member, Step.WAITING, "added");
             case ClusterEvent.Wiped(var member) -> put(member, Step.WAITING, "wiped");
             case ClusterEvent.Removed(var member) -> items.remove(member);
@@ -67,8 +66,7 @@ final class Checklist {
                     ClusterEvent.Slowed _,
                     ClusterEvent.Healed _,
                     ClusterEvent.ChangeUnfinished _ -> notes.add(EventWords.of(event));
-            case ClusterEvent.WaitingForSpace(var member, var _) ->
-                put(member, Step.FAILED, "waits for space on the disk");
+            case ClusterEvent.WaitingForSpace(var member, var _) -> put(member, Step.FAILED, "waiting for disk space");
         }
     }
 

@@ -13,13 +13,13 @@ final class ClusterArgument {
     @Parameters(
             arity = "0..1",
             paramLabel = "NAME",
-            description = "The cluster (default: $" + CommandContext.CLUSTER_VARIABLE + ", else 'default').")
+            description = "Cluster name (default: $" + CommandContext.CLUSTER_VARIABLE + ", or 'default').")
     private Optional<String> argument = Optional.empty();
 
     @Option(
             names = {"-c", "--cluster"},
             paramLabel = "NAME",
-            description = "The same, as it is written for commands about members.")
+            description = "Cluster name, as an alternative to the argument.")
     private Optional<String> option = Optional.empty();
 
     @Spec(Spec.Target.MIXEE)
@@ -34,7 +34,7 @@ final class ClusterArgument {
         if (argument.isPresent() && option.isPresent() && !argument.equals(option)) {
             throw new ParameterException(
                     command.commandLine(),
-                    "two clusters are named, '" + argument.get() + "' and '" + option.get() + "': name one");
+                    "conflicting cluster names '" + argument.get() + "' and '" + option.get() + "': specify only one");
         }
         return argument.or(() -> option);
     }

@@ -9,7 +9,7 @@ final class ClusterOption {
     @Option(
             names = {"-c", "--cluster"},
             paramLabel = "NAME",
-            description = "The cluster (default: $" + CommandContext.CLUSTER_VARIABLE + ", else 'default').")
+            description = "Cluster name (default: $" + CommandContext.CLUSTER_VARIABLE + ", or 'default').")
     private Optional<String> name = Optional.empty();
 
     Optional<String> name() {

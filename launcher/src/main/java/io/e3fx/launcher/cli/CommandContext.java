@@ -52,7 +52,7 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         if (!ClusterHome.isName(name)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "'" + name + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens");
+                    "invalid cluster name '" + name + "': use letters, digits, dots, underscores and hyphens");
         }
         return home.cluster(name);
     }
@@ -74,8 +74,8 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
                 .orElseGet(() -> ": start it with '"
                         + UpCommand.line(name)
                         + "'"
-                        + (names.isEmpty() ? "" : "; 'e3fx ls' lists all there are"));
-        throw new CommandFailure(ExitCode.FAILED, "there is no cluster '" + name + "'" + hint);
+                        + (names.isEmpty() ? "" : "; 'e3fx ls' lists all clusters"));
+        throw new CommandFailure(ExitCode.FAILED, "cluster '" + name + "' does not exist" + hint);
     }
 
     /** All clusters that exist. */
@@ -83,7 +83,8 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         try {
             return home.clusters();
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "cannot read the folder " + home.root() + ": " + e.getMessage());
+            throw new CommandFailure(
+                    ExitCode.FAILED, "cannot read the directory " + home.root() + ": " + e.getMessage());
         }
     }
 }

@@ -17,10 +17,7 @@ final class CommandFailure extends Exception {
     static CommandFailure notRunning(KnownCluster cluster) {
         return new CommandFailure(
                 ExitCode.NOT_RUNNING,
-                "the cluster '"
-                        + cluster.name()
-                        + "' does not run: start it with '"
-                        + UpCommand.line(cluster.name())
+                "cluster '" + cluster.name() + "' is not running: start it with '" + UpCommand.line(cluster.name())
                         + "'");
     }
 

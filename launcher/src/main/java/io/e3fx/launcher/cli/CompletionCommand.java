@@ -15,14 +15,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = {
-            "Print a script by which a shell completes what is typed for e3fx.",
-            "Commands, options, and the names of clusters and members."
+            "Print a shell completion script for e3fx.",
+            "It completes commands, options, cluster names and member names."
         },
         footer = {
             "",
             "Examples:",
             "  source <(e3fx completion bash)        in ~/.bashrc",
-            "  source <(e3fx completion zsh)         in ~/.zshrc, behind compinit",
+            "  source <(e3fx completion zsh)         in ~/.zshrc, after compinit",
             "  e3fx completion fish >~/.config/fish/completions/e3fx.fish"
         })
 final class CompletionCommand implements Callable<Integer> {

@@ -15,11 +15,12 @@ import tools.jackson.core.JsonGenerator;
 @Command(
         name = "doctor",
         description = {
-            "Check what a local cluster needs, and say what to do.",
-            "Java, the folder for data, disk speed, free space, alarms, open files, ports and who holds them."
+            "Check the requirements of a local cluster and suggest fixes.",
+            "Checks Java, the data directory, disk speed, free space, alarms, the open file"
+                    + " limit, and ports and the processes that use them."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {"0:a cluster can run", "1:something must be done first", "2:wrong arguments"},
+        exitCodeList = {"0:a cluster can run", "1:a problem must be fixed first", "2:invalid arguments"},
         footer = {"", "Examples:", "  e3fx doctor", "  e3fx doctor demo --json"})
 final class DoctorCommand implements Callable<Integer> {
 

@@ -13,14 +13,14 @@ import picocli.CommandLine.Mixin;
         name = "down",
         description = {
             "Stop all members of a cluster and keep their data.",
-            "An 'up' that runs it in another terminal ends."
+            "If 'up' is running the cluster in another terminal, it exits."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
             "0:all members are stopped",
-            "1:there is no such cluster, or it could not be stopped",
-            "2:wrong arguments",
-            "3:it does not run"
+            "1:the cluster does not exist or could not be stopped",
+            "2:invalid arguments",
+            "3:the cluster is not running"
         },
         footer = {"", "Examples:", "  e3fx down", "  e3fx down demo"})
 final class DownCommand implements Callable<Integer> {

@@ -9,13 +9,13 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx} without a command: says what there is. */
 @Command(
         name = "e3fx",
-        description = "Desktop app and local clusters for people who work with etcd.",
+        description = "Desktop app and local clusters for etcd.",
         synopsisSubcommandLabel = "COMMAND",
         versionProvider = VersionCommand.class,
         footer = {
             "",
-            "Programs of their own:",
-            "  app      open the desktop app; also what happens without a command",
+            "Other commands:",
+            "  app      open the desktop app (the default command)",
             "  node     run one member in the foreground, with etcd's flags",
             "",
             "Examples:",

@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "eject",
         description = {
-            "Print the commands of a cluster as a file for another tool.",
-            "To run it without e3fx: a script, a Procfile, a file for docker compose, units for systemd."
+            "Export a cluster's member commands as a file for another tool.",
+            "Use it to run the cluster without e3fx: as a script, a Procfile, a Docker Compose"
+                    + " file or systemd units."
         },
         footer = {
             "",
@@ -58,7 +59,7 @@ final class EjectCommand implements Callable<Integer> {
             description = "sh, powershell, procfile, compose or systemd (default: sh).")
     private Ejection.Format format = Ejection.Format.SH;
 
-    @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Only these members.")
+    @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Include only these members.")
     private List<String> members = new ArrayList<>();
 
     EjectCommand(CommandContext place) {
@@ -101,9 +102,8 @@ final class EjectCommand implements Callable<Integer> {
         } catch (IOException e) {
             place.console()
                     .err()
-                    .println("e3fx: this names the jars in "
-                            + build
-                            + ", which the next build removes: cannot write there: "
+                    .println("e3fx: the output refers to the jars in " + build
+                            + ", which the next build removes, because that directory is not writable: "
                             + e.getMessage());
         }
     }

@@ -21,11 +21,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "env",
         description = {
-            "Print variables for a shell, by which programs find a cluster.",
-            "etcdctl, 'e3fx etcdctl' and the other commands of e3fx look at them."
+            "Print shell commands that set a cluster's environment variables.",
+            "etcdctl, 'e3fx etcdctl' and the other e3fx commands read these variables."
         },
         exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {"0:done", "1:there is no such cluster", "2:wrong arguments", "3:it does not run"},
+        exitCodeList = {"0:done", "1:the cluster does not exist", "2:invalid arguments", "3:the cluster is not running"
+        },
         footer = {
             "",
             "Examples:",
@@ -54,12 +55,12 @@ final class EnvCommand implements Callable<Integer> {
     @Option(
             names = {"-s", "--shell"},
             paramLabel = "SHELL",
-            description = "sh, fish or powershell (default: what $SHELL says).")
+            description = "sh, fish or powershell (default: detected from $SHELL).")
     private Optional<Shell> shell = Optional.empty();
 
     @Option(
             names = {"-u", "--unset"},
-            description = "Take the variables away again.")
+            description = "Unset the variables instead.")
     private boolean unset;
 
     @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 2).")
@@ -72,7 +73,7 @@ final class EnvCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException {
         if (api != 2 && api != 3) {
-            throw new CommandFailure(ExitCode.USAGE, "--api is 2 or 3, not " + api);
+            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
         }
         Shell language = shell.orElseGet(this::ofUser);
         if (unset) {

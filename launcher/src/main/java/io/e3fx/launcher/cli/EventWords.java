@@ -20,40 +20,35 @@ final class EventWords {
                 e.member()
                         + ": port "
                         + e.wantedPort()
-                        + e.holder().map(by -> " is used by " + by).orElse(" is busy")
+                        + e.holder().map(by -> " is in use by " + by).orElse(" is in use")
                         + switch (e.use()) {
-                            case CLIENT -> ", its client port is " + e.chosenPort() + " until it is free";
-                            case PEER -> ", its peer port is " + e.chosenPort() + " from now on";
+                            case CLIENT -> "; using client port " + e.chosenPort() + " until it is free";
+                            case PEER -> "; using peer port " + e.chosenPort() + " from now on";
                         };
             case ClusterEvent.PortsOfOther(var wanted, var cluster, var clientPorts) ->
-                "port "
-                        + wanted
-                        + " belongs to cluster "
-                        + cluster
-                        + ": here clients use "
+                "port " + wanted + " belongs to cluster " + cluster + "; this cluster's client ports: "
                         + clientPorts.stream().map(String::valueOf).collect(Collectors.joining(", "));
-            case ClusterEvent.ProcessStarted(var member, var pid) -> member + ": started, process " + pid;
-            case ClusterEvent.ProcessFound(var member, var pid) -> member + ": runs already, process " + pid;
+            case ClusterEvent.ProcessStarted(var member, var pid) -> member + ": started, PID " + pid;
+            case ClusterEvent.ProcessFound(var member, var pid) -> member + ": already running, PID " + pid;
             case ClusterEvent.Listening(var member, var endpoint) -> member + ": listening at " + endpoint;
             case ClusterEvent.Ready(var member, var endpoint) -> member + ": ready at " + endpoint;
-            case ClusterEvent.LeaderKnown(var member) -> member + " leads";
+            case ClusterEvent.LeaderKnown(var member) -> member + " is the leader";
             case ClusterEvent.Stopped(var member) -> member + ": stopped";
             case ClusterEvent.Paused(var member) -> member + ": paused";
-            case ClusterEvent.Resumed(var member) -> member + ": goes on";
+            case ClusterEvent.Resumed(var member) -> member + ": resumed";
             case ClusterEvent.Isolated(var member, var lasting) ->
                 member + ": isolated for " + TimeSpan.format(lasting);
             case ClusterEvent.Slowed(var member, var by, var lasting) ->
                 member + ": slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(lasting);
-            case ClusterEvent.Added(var member, var endpoint) ->
-                member + ": is a member now, will serve at " + endpoint;
-            case ClusterEvent.Removed(var member) -> member + ": is no member any more, its data is deleted";
-            case ClusterEvent.Wiped(var member) -> member + ": wiped, joins again as a new member";
+            case ClusterEvent.Added(var member, var endpoint) -> member + ": added, will listen at " + endpoint;
+            case ClusterEvent.Removed(var member) -> member + ": removed, data deleted";
+            case ClusterEvent.Wiped(var member) -> member + ": wiped, rejoining as a new member";
             case ClusterEvent.ChangeUnfinished(var member, var problem) -> member + ": " + problem;
             case ClusterEvent.Healed(var member) -> member + ": healed";
             case ClusterEvent.WaitingForSpace(var member, var folder) ->
                 member + " needs 64 MiB of free space in " + folder
-                        + "; it is restarted then if this command still runs";
-            case ClusterEvent.StillStarting(var member) -> member + ": does not serve yet, still waiting for it";
+                        + "; it restarts once space is available, if this command is still running";
+            case ClusterEvent.StillStarting(var member) -> member + ": not ready yet, still waiting";
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
                 new NodeStatus.Failed(exitCode, lastLogLines).sentence(member);
         };
@@ -61,7 +56,7 @@ final class EventWords {
 
     /** Names the ports of a member, and what each is for. */
     static String ports(MemberPorts ports) {
-        return "port " + ports.clientPort() + " for clients, " + ports.peerPort() + " for members";
+        return "client port " + ports.clientPort() + ", peer port " + ports.peerPort();
     }
 
     /** How a process ended, to be put behind a word; empty when that is not known. */

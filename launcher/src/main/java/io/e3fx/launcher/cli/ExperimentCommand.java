@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
-            "0:it ran as expected, and the cluster is healed",
-            "1:it was rejected or failed, or a member did not recover",
-            "2:wrong arguments",
+            "0:the experiment ran as expected, and the cluster is healed",
+            "1:the experiment was rejected or failed, or a member did not recover",
+            "2:invalid arguments",
             "3:the cluster is not running",
             "5:the cluster is healed, but an observation was unexpected"
         },
@@ -61,7 +61,7 @@ final class ExperimentCommand implements Callable<Integer> {
             names = "--hold",
             paramLabel = "TIME",
             converter = TimeSpanOption.class,
-            description = "How long each fault lasts at least, up to 30m (default: 10s).")
+            description = "Minimum duration of each fault, up to 30m (default: 10s).")
     private Duration hold = Experiment.DEFAULT_HOLD;
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "One of: ${COMPLETION-CANDIDATES}.")
@@ -78,7 +78,7 @@ final class ExperimentCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, IOException {
         if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--hold is 1ms to " + TimeSpan.format(Experiment.MAX_HOLD));
+                    spec.commandLine(), "--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
         }
         if (name.isEmpty()) {
             context.print(json.isWanted() ? List.of(ExperimentJson.list()) : table());

@@ -25,13 +25,13 @@ final class FailedMember {
         lines.add(sentence);
         lines.add("  log: " + member.logFile());
         if (quorum.running() > 0) {
-            String again = "  '" + command("start", cluster, member) + "' tries again";
+            String again = "  '" + command("start", cluster, member) + "' retries";
             lines.add(
                     quorum.isThere()
                             ? again
                                     + "; '"
                                     + command("wipe", cluster, member)
-                                    + "' lets it begin anew, with what the others have"
+                                    + "' deletes its data and resyncs it from the other members"
                             : again);
         }
         return lines;

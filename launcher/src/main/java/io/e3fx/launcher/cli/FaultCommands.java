@@ -30,7 +30,7 @@ final class FaultCommands {
                 paramLabel = "TIME",
                 defaultValue = "60s",
                 converter = TimeSpanOption.class,
-                description = "After that it is over by itself: 30s, 5m, 1m30s, up to 1h (default: 60s).")
+                description = "Duration of the fault, such as 30s, 5m or 1m30s; at most 1h (default: 60s).")
         private Duration time = Duration.ofMinutes(1);
 
         Duration time(CommandSpec spec) {
@@ -42,22 +42,22 @@ final class FaultCommands {
         if (time.isPositive() && time.compareTo(most) <= 0) {
             return time;
         }
-        throw new ParameterException(spec.commandLine(), option + " is 1ms to " + TimeSpan.format(most));
+        throw new ParameterException(spec.commandLine(), option + " must be between 1ms and " + TimeSpan.format(most));
     }
 
     /** {@code e3fx isolate MEMBER}. */
     @Command(
             name = "isolate",
             description = {
-                "Cut a member off from the others: what they send each other is lost.",
-                "Clients still reach it. Ends by itself, or with 'heal'."
+                "Partition a member from its peers by dropping all traffic between them.",
+                "Clients can still reach it. The fault lasts until it expires or 'heal' clears it."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
                 "0:done",
-                "1:it could not be done, or there is no such member or cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "1:the command failed, or the member or cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx isolate etcd2", "  e3fx isolate -c demo etcd1 --for 5m"})
     static final class Isolate implements Callable<Integer> {
@@ -69,7 +69,7 @@ final class FaultCommands {
         @Mixin
         private final Lasting lasting = new Lasting();
 
-        @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
         private String member = "";
 
         @Spec
@@ -90,15 +90,15 @@ final class FaultCommands {
     @Command(
             name = "slow",
             description = {
-                "Delay what a member and the others send each other.",
-                "Ends by itself, or with 'heal'; takes the place of an earlier delay."
+                "Add latency to the traffic between a member and its peers.",
+                "Replaces any earlier delay. The fault lasts until it expires or 'heal' clears it."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
                 "0:done",
-                "1:it could not be done, or there is no such member or cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "1:the command failed, or the member or cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx slow etcd2", "  e3fx slow -c demo etcd1 --by 1s --for 5m"})
     static final class Slow implements Callable<Integer> {
@@ -112,13 +112,13 @@ final class FaultCommands {
                 paramLabel = "TIME",
                 defaultValue = "200ms",
                 converter = TimeSpanOption.class,
-                description = "How much longer each message takes, up to 1m (default: 200ms).")
+                description = "Latency added to each message; at most 1m (default: 200ms).")
         private Duration by = Duration.ofMillis(200);
 
         @Mixin
         private final Lasting lasting = new Lasting();
 
-        @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
         private String member = "";
 
         @Spec
@@ -139,15 +139,15 @@ final class FaultCommands {
     @Command(
             name = "heal",
             description = {
-                "End what goes wrong on purpose: isolation, delays, a clock that is wrong.",
-                "Of one member, or of all that run."
+                "Clear injected faults: partitions, latency and clock skew.",
+                "Applies to one member, or to all running members."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
                 "0:done",
-                "1:it could not be done, or there is no such member or cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "1:the command failed, or the member or cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx heal", "  e3fx heal -c demo etcd2"})
     static final class Heal implements Callable<Integer> {
@@ -156,7 +156,7 @@ final class FaultCommands {
         @Mixin
         private final ClusterOption cluster = new ClusterOption();
 
-        @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "A member (default: all that run).")
+        @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "Member name (default: all running members).")
         private Optional<String> member = Optional.empty();
 
         Heal(CommandContext place) {

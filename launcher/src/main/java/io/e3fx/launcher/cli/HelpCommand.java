@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** {@code help [COMMAND…]}: the help of a command beside it. */
-@Command(name = "help", aliases = "h", description = "Show the help of a command.")
+@Command(name = "help", aliases = "h", description = "Show help for a command.")
 final class HelpCommand implements Callable<Integer> {
 
     private final Console console;
@@ -20,7 +20,7 @@ final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "COMMAND", description = "The command, such as: etcdctl put")
+    @Parameters(paramLabel = "COMMAND", description = "The command, such as 'etcdctl put'.")
     private List<String> path = new ArrayList<>();
 
     HelpCommand(Console console) {

@@ -16,7 +16,7 @@ import tools.jackson.core.json.JsonFactory;
  */
 final class JsonOption {
 
-    @Option(names = "--json", description = "Print JSON, whose fields docs/commands.md explains.")
+    @Option(names = "--json", description = "Print JSON; docs/commands.md describes the fields.")
     private boolean wanted;
 
     boolean isWanted() {

@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx lead MEMBER}: moves the leadership. */
 @Command(
         name = "lead",
-        description = "Make a member the leader, and return when it leads.",
+        description = "Transfer leadership to a member and wait until it is the leader.",
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
-            "0:it leads",
-            "1:it cannot lead, or there is no such member or cluster",
-            "2:wrong arguments",
-            "3:the cluster does not run"
+            "0:the member is the leader",
+            "1:the transfer failed, or the member or cluster does not exist",
+            "2:invalid arguments",
+            "3:the cluster is not running"
         },
         footer = {"", "Examples:", "  e3fx lead etcd2", "  e3fx lead -c demo etcd3"})
 final class LeadCommand implements Callable<Integer> {
@@ -27,7 +27,7 @@ final class LeadCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
 
-    @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
+    @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
     private String member = "";
 
     LeadCommand(CommandContext place) {
@@ -41,7 +41,7 @@ final class LeadCommand implements Callable<Integer> {
         ClusterStatus.Sighted chosen = MemberNames.require(seen, member);
         MemberOrder.requireAwake(known, seen, chosen);
         known.makeLeader(chosen.member());
-        place.console().out().println(member + " leads");
+        place.console().out().println(member + " is the leader");
         return ExitCode.OK;
     }
 }

@@ -23,10 +23,10 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx logs}: what the members say, in the order in which they said it. */
 @Command(
         name = "logs",
-        description = "Show the last lines of the members' logs, in the order of their times.",
+        description = "Show the last lines of the members' logs in chronological order.",
         footer = {
             "",
-            "The lines of one member carry no name before them. Ctrl+C ends --follow.",
+            "Each line starts with the member's name, unless only one member is shown.",
             "",
             "Examples:",
             "  e3fx logs",
@@ -53,17 +53,17 @@ final class LogsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with what comes, until Ctrl+C.")
+            description = "Follow the logs until Ctrl+C.")
     private boolean follow;
 
     @Option(
             names = {"-n", "--lines"},
             paramLabel = "N",
             defaultValue = "50",
-            description = "How many lines of each member (default: 50).")
+            description = "Number of lines per member (default: 50).")
     private int count;
 
-    @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Only these members.")
+    @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Show only these members.")
     private List<String> members = new ArrayList<>();
 
     @Spec

@@ -19,7 +19,7 @@ import tools.jackson.core.JsonGenerator;
 /** {@code e3fx ls}: all clusters there are. */
 @Command(
         name = "ls",
-        description = "List all clusters, whether they run or not.",
+        description = "List all clusters, running or stopped.",
         footer = {"", "Examples:", "  e3fx ls", "  e3fx ls --json"})
 final class LsCommand implements Callable<Integer> {
 
@@ -76,7 +76,7 @@ final class LsCommand implements Callable<Integer> {
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(out -> render(out, lines)));
         } else if (lines.isEmpty()) {
-            place.console().out().println("There is no cluster yet: 'e3fx up' starts one.");
+            place.console().out().println("No clusters yet. Start one with 'e3fx up'.");
         } else {
             place.print(table(lines).lines(place.colours()));
             for (Line line : lines) {

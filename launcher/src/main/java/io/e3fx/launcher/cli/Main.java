@@ -51,10 +51,8 @@ public final class Main {
             line = commandLine(console, environment);
         } catch (InvalidPathException e) {
             console.err()
-                    .println("e3fx: the folder for data, "
-                            + e.getInput()
-                            + ", cannot be reached in this locale: set LC_ALL to one with UTF-8, such as"
-                            + " C.UTF-8");
+                    .println("e3fx: cannot access the data directory " + e.getInput()
+                            + " in this locale: set LC_ALL to a UTF-8 locale, such as C.UTF-8");
             return ExitCode.FAILED;
         }
         try {
@@ -171,11 +169,10 @@ public final class Main {
     /** The message about an unknown command, or about too many words for a known one. */
     private static String noCommand(CommandLine line, String name) {
         if (line.getSubcommands().isEmpty()) {
-            return "'" + line.getCommandSpec().name() + "' does not know what to do with '" + name + "'";
+            return "unexpected argument '" + name + "' for '"
+                    + line.getCommandSpec().name() + "'";
         }
-        return "there is no command '"
-                + name
-                + "'"
+        return "unknown command '" + name + "'"
                 + SimilarWord.to(name, line.getSubcommands().keySet())
                         .map(near -> ": did you mean '" + near + "'?")
                         .orElse("");
@@ -197,7 +194,7 @@ public final class Main {
             return ExitCode.USAGE;
         }
         String message = Optional.ofNullable(problem.getMessage())
-                .orElse("bad arguments")
+                .orElse("invalid arguments")
                 .lines()
                 .findFirst()
                 .orElse("");

@@ -20,12 +20,10 @@ final class MemberNames {
         return seen.member(name)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
-                        "there is no member '"
-                                + name
-                                + "'"
+                        "unknown member '" + name + "'"
                                 + SimilarWord.to(name, names)
                                         .map(near -> ": did you mean '" + near + "'?")
-                                        .orElse(": there are " + String.join(", ", names))));
+                                        .orElse(": the members are " + String.join(", ", names))));
     }
 
     /** The members of these names, or all when none is named; each once. */

@@ -40,10 +40,10 @@ final class MemberOrder {
             case MemberState.Up _ -> {}
             case MemberState.Paused _ ->
                 throw new CommandFailure(
-                        ExitCode.FAILED, name + " is paused: let it go on with 'e3fx resume " + name + "'");
+                        ExitCode.FAILED, name + " is paused: resume it with 'e3fx resume " + name + "'");
             case MemberState.Stopped _, MemberState.Died _ ->
                 throw new CommandFailure(
-                        ExitCode.FAILED, name + " does not run: start it with 'e3fx start " + name + "'");
+                        ExitCode.FAILED, name + " is not running: start it with 'e3fx start " + name + "'");
         }
     }
 }

@@ -96,7 +96,7 @@ final class MemberQueries {
             }
             return told;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("asking a member failed", e);
+            throw new IllegalStateException("cannot query a member", e);
         }
     }
 

@@ -41,15 +41,15 @@ final class MembershipCommands {
     @Command(
             name = "add",
             description = {
-                "Add a member to a cluster that runs, and wait until it serves.",
-                "All others must serve and have been in touch for 5 s, as with etcd."
+                "Add a member to a running cluster and wait until it is ready.",
+                "As in etcd, all other members must be healthy and connected for at least 5 s."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
-                "0:it serves",
-                "1:it could not be added, or there is no such cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "0:the member is ready",
+                "1:the member could not be added, or the cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx add", "  e3fx add -c demo --name spare"})
     static final class Add implements Callable<Integer> {
@@ -61,7 +61,7 @@ final class MembershipCommands {
         @Option(
                 names = "--name",
                 paramLabel = "NAME",
-                description = "Its name (default: the first of etcd1, etcd2, … that is free).")
+                description = "Member name (default: the first unused of etcd1, etcd2, …).")
         private Optional<String> name = Optional.empty();
 
         Add(CommandContext place) {
@@ -77,9 +77,7 @@ final class MembershipCommands {
             if (name.isPresent() && !ClusterHome.isName(name.get())) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "'"
-                                + name.get()
-                                + "' is no name for a member: use letters, digits, dots, underscores and hyphens");
+                        "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");
             }
             return give(place, known, new Order.Add(name));
         }
@@ -89,15 +87,15 @@ final class MembershipCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove a member from a cluster that runs, with its data.",
-                "The last member stays, and a majority of the others must serve."
+                "Remove a member from a running cluster and delete its data.",
+                "A majority of the other members must be healthy. The last member cannot be removed."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
-                "0:it is no member any more",
-                "1:it could not be removed, or there is no such member or cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "0:the member was removed",
+                "1:the member could not be removed, or the member or cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx remove etcd4", "  e3fx remove -c demo etcd1 --yes"})
     static final class Remove implements Callable<Integer> {
@@ -109,7 +107,7 @@ final class MembershipCommands {
         @Mixin
         private final YesOption yes = new YesOption();
 
-        @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
         private String member = "";
 
         Remove(CommandContext place) {
@@ -119,7 +117,7 @@ final class MembershipCommands {
         @Override
         public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
             KnownCluster known = running(place, cluster, member);
-            yes.confirm(place, "the data of the member " + member);
+            yes.confirm(place, "the data of member " + member);
             return give(place, known, new Order.Remove(member));
         }
     }
@@ -129,14 +127,14 @@ final class MembershipCommands {
             name = "wipe",
             description = {
                 "Delete a member's data and add it again with a new ID.",
-                "Waits until it has caught up. All others must serve."
+                "Waits until it has caught up. All other members must be healthy."
             },
             exitCodeListHeading = "%nExit statuses:%n",
             exitCodeList = {
-                "0:it serves again",
-                "1:it could not be done, or there is no such member or cluster",
-                "2:wrong arguments",
-                "3:the cluster does not run"
+                "0:the member is ready again",
+                "1:the command failed, or the member or cluster does not exist",
+                "2:invalid arguments",
+                "3:the cluster is not running"
             },
             footer = {"", "Examples:", "  e3fx wipe etcd2", "  e3fx wipe -c demo etcd1 --yes"})
     static final class Wipe implements Callable<Integer> {
@@ -148,7 +146,7 @@ final class MembershipCommands {
         @Mixin
         private final YesOption yes = new YesOption();
 
-        @Parameters(paramLabel = "MEMBER", description = "A member, such as etcd2.")
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
         private String member = "";
 
         Wipe(CommandContext place) {
@@ -158,7 +156,7 @@ final class MembershipCommands {
         @Override
         public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
             KnownCluster known = running(place, cluster, member);
-            yes.confirm(place, "the data of the member " + member);
+            yes.confirm(place, "the data of member " + member);
             return give(place, known, new Order.Wipe(member));
         }
     }

@@ -15,7 +15,7 @@ final class MemoryOption {
             converter = Converter.class,
             description = {
                 "The maximum heap of each member, such as 512m or 8g; stored with the cluster.",
-                "v3 data may take 571 MiB with 2g, 2.4 GiB with 8g (default: 1/4 of the RAM, up to 2g)."
+                "The v3 quota is 571 MiB with 2g and 2.4 GiB with 8g (default: 1/4 of the RAM, up to 2g)."
             })
     private Optional<MemberMemory> memory = Optional.empty();
 

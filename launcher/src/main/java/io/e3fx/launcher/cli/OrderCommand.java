@@ -21,19 +21,19 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
             "0:done",
-            "1:it could not be done, or there is no such member or cluster",
-            "2:wrong arguments",
-            "3:the cluster does not run"
+            "1:the command failed, or the member or cluster does not exist",
+            "2:invalid arguments",
+            "3:the cluster is not running"
         })
 final class OrderCommand implements Callable<Integer> {
 
     /** The kind of an order. */
     enum Kind {
-        START("Start members that do not run, and wait until they serve."),
-        STOP("Stop members: they are asked to end, and killed when they do not."),
-        KILL("End members as a crash would (SIGKILL)."),
-        PAUSE("Take the processor away from members (SIGSTOP): they are there and answer nothing."),
-        RESUME("Let paused members go on (SIGCONT).");
+        START("Start stopped members and wait until they are ready."),
+        STOP("Stop members gracefully, and kill them if they do not exit in time."),
+        KILL("Kill members to simulate a crash (SIGKILL)."),
+        PAUSE("Pause members (SIGSTOP): their processes remain but do not respond."),
+        RESUME("Resume paused members (SIGCONT).");
 
         private final String description;
 
@@ -67,7 +67,7 @@ final class OrderCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
 
-    @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "A member, such as etcd2.")
+    @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "Member name, such as etcd2.")
     private List<String> members = new ArrayList<>();
 
     private OrderCommand(CommandContext place, Kind kind) {
@@ -111,7 +111,7 @@ final class OrderCommand implements Callable<Integer> {
         };
         if (needsProcess && !hasProcess && seen.isRunning()) {
             throw new CommandFailure(
-                    ExitCode.FAILED, member + " does not run: start it with 'e3fx start " + member + "'");
+                    ExitCode.FAILED, member + " is not running: start it with 'e3fx start " + member + "'");
         }
         if (kind == Kind.RESUME && MemberNames.require(seen, member).state() instanceof MemberState.Up) {
             throw new CommandFailure(ExitCode.FAILED, member + " is not paused");

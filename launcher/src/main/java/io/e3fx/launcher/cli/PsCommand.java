@@ -27,7 +27,7 @@ import tools.jackson.core.JsonGenerator;
 /** {@code e3fx ps}: the members of a cluster, as {@code docker-compose ps} shows containers. */
 @Command(
         name = "ps",
-        description = "List the members of a cluster: state, role, raft index, memory, ports.",
+        description = "List the members of a cluster: state, role, Raft index, memory, ports.",
         footer = {"", "Examples:", "  e3fx ps", "  e3fx ps demo", "  e3fx ps --json"})
 final class PsCommand implements Callable<Integer> {
 

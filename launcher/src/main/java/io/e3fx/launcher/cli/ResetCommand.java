@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reset",
         description = {
-            "Delete the keys, members' identities and logs of a cluster that does not run.",
-            "Its size and ports stay for the next 'up'."
+            "Delete the keys, member identities and logs of a stopped cluster.",
+            "Its size and ports are kept for the next 'up'."
         },
         footer = {"", "Examples:", "  e3fx reset", "  e3fx reset demo --yes", "  e3fx reset demo --forget"})
 final class ResetCommand implements Callable<Integer> {
@@ -26,7 +26,7 @@ final class ResetCommand implements Callable<Integer> {
     @Mixin
     private final YesOption yes = new YesOption();
 
-    @Option(names = "--forget", description = "Delete its size and ports too: the whole folder.")
+    @Option(names = "--forget", description = "Delete the whole cluster directory, including the size and ports.")
     private boolean forget;
 
     ResetCommand(CommandContext place) {
@@ -39,15 +39,13 @@ final class ResetCommand implements Callable<Integer> {
         yes.confirmWipe(place, known);
         if (forget) {
             known.wipe(KnownCluster.Extent.EVERYTHING);
-            place.console().out().println(known.name() + ": deleted and forgotten");
+            place.console().out().println(known.name() + ": deleted, including its size and ports");
         } else {
             known.wipe(KnownCluster.Extent.DATA);
             place.console()
                     .out()
-                    .println(known.name()
-                            + ": the data is deleted; '"
-                            + UpCommand.line(known.name())
-                            + "' founds the cluster anew");
+                    .println(known.name() + ": data deleted; '" + UpCommand.line(known.name())
+                            + "' bootstraps the cluster again");
         }
         return ExitCode.OK;
     }

@@ -31,21 +31,21 @@ import picocli.CommandLine.Spec;
         name = "run",
         description = {
             "Run a command, such as a test suite, with a throwaway cluster.",
-            "The cluster has free ports and is deleted afterwards, also after Ctrl+C."
+            "The cluster uses free ports and is deleted afterwards, even after Ctrl+C."
         },
         showEndOfOptionsDelimiterInUsageHelp = true,
-        exitCodeListHeading = "%nExit statuses, apart from the command's own:%n",
+        exitCodeListHeading = "%nExit statuses, in addition to the command's own:%n",
         exitCodeList = {
-            "2:wrong arguments",
+            "2:invalid arguments",
             "125:the cluster could not be started",
             "127:the command could not be started",
             "130:interrupted by Ctrl+C",
-            "143:ended by SIGTERM"
+            "143:terminated by SIGTERM"
         },
         footer = {
             "",
-            "The command gets ETCDCTL_ENDPOINTS and ETCDCTL_API=3, and E3FX_HOME and",
-            "E3FX_CLUSTER, so that commands such as 'e3fx kill etcd2' act on this cluster.",
+            "The command's environment has ETCDCTL_ENDPOINTS and ETCDCTL_API=3. It also has"
+                    + " E3FX_HOME and E3FX_CLUSTER, so that commands such as 'e3fx kill etcd2' act on this cluster.",
             "",
             "Examples:",
             "  e3fx run -- go test ./...",
@@ -72,10 +72,10 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = {"-m", "--members"},
             paramLabel = "N",
-            description = "How many members: 1, 3, 5 or 7 (default: 3).")
+            description = "Number of members: 1, 3, 5 or 7 (default: 3).")
     private int members = 3;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Start with the contents of a file of 'save'.")
+    @Option(names = "--from", paramLabel = "FILE", description = "Restore the cluster from a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
     @Mixin

@@ -17,15 +17,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "save",
         description = {
-            "Keep all keys of a cluster, with their history, users and roles, in one file.",
-            "'up NAME --from FILE' founds another cluster from it. One that does not run is",
-            "started for as long as it takes."
+            "Save a cluster's keys, history, users and roles to a file.",
+            "'up NAME --from FILE' restores the file into a new cluster.",
+            "A stopped cluster is started temporarily."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
-            "0:the file is on the disk",
-            "1:it could not be written, no majority runs, or there is no such cluster",
-            "2:wrong arguments"
+            "0:the file was written and synced to disk",
+            "1:the file could not be written, there is no quorum, or the cluster does not exist",
+            "2:invalid arguments"
         },
         footer = {
             "",
@@ -40,7 +40,7 @@ final class SaveCommand implements Callable<Integer> {
 
     private final CommandContext place;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Where to; asks before it replaces.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Output file; prompts before overwriting.")
     private Path file = Path.of("");
 
     @Mixin
@@ -57,14 +57,16 @@ final class SaveCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         KnownCluster known = place.existing(cluster.name());
         if (Files.isRegularFile(file)) {
-            yes.confirm(place, "what is in " + file);
+            yes.confirm(place, "the contents of " + file);
         } else if (Files.exists(file) || !Files.isDirectory(file.resolveSibling("."))) {
-            throw new CommandFailure(ExitCode.FAILED, file + " is no place for a file: name another");
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    file + " is not a regular file, or its directory does not exist: specify another path");
         }
         if (known.look().isRunning()) {
             known.save(file);
         } else {
-            place.console().err().println("The cluster does not run: starting it for this…");
+            place.console().err().println("The cluster is not running. Starting it temporarily…");
             try (LocalCluster started = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
                 started.start();
                 started.awaitReady(PATIENCE);
@@ -73,7 +75,7 @@ final class SaveCommand implements Callable<Integer> {
         }
         place.console()
                 .out()
-                .println(known.name() + ": saved in " + file + " (" + Amounts.bytes(Files.size(file)) + ")");
+                .println(known.name() + ": saved to " + file + " (" + Amounts.bytes(Files.size(file)) + ")");
         return ExitCode.OK;
     }
 }

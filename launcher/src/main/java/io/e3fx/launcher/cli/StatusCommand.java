@@ -22,14 +22,15 @@ import tools.jackson.core.JsonGenerator;
 /** {@code e3fx status}: how a cluster is, in a few lines and in the exit status. */
 @Command(
         name = "status",
-        description = "Say how a cluster is: healthy or not, who leads, who keeps it running.",
+        description = "Show a cluster's health, leader and owner process.",
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
-            "0:all members serve",
-            "1:there is no such cluster, or it cannot be read",
-            "2:wrong arguments",
-            "3:it does not run",
-            "4:it runs, but not all members serve, there is no leader, an alarm is active or the disk is full"
+            "0:all members are ready",
+            "1:the cluster does not exist or cannot be read",
+            "2:invalid arguments",
+            "3:the cluster is not running",
+            "4:the cluster is running, but a member is not ready, there is no leader, an alarm"
+                    + " is active or the disk is full"
         },
         footer = {"", "Examples:", "  e3fx status", "  e3fx status demo --json"})
 final class StatusCommand implements Callable<Integer> {
@@ -133,15 +134,15 @@ final class StatusCommand implements Callable<Integer> {
         }
         report.members().stream()
                 .filter(member -> !FaultWords.of(member.faults()).isEmpty())
-                .map(member -> member.name() + " is " + FaultWords.of(member.faults()))
-                .forEach(line -> lines.add("  On purpose  " + line));
+                .map(member -> member.name() + ": " + FaultWords.of(member.faults()))
+                .forEach(line -> lines.add("  Faults      " + line));
         report.unprotectedKeyspace()
                 .map(api -> "the %1$s keyspace is unprotected: enable %1$s auth too".formatted(api))
                 .ifPresent(line -> lines.add("  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
         report.storage().quota().ifPresent(quota -> lines.add("  v3 data     " + StorageReport.usage(quota)));
         StorageReport.problems(report.storage(), colours).forEach(line -> lines.add("  " + line));
         FailedMember.lines(report.seen()).forEach(line -> lines.add("  " + line));
-        lines.add("  Kept by     " + keeper(report.seen()));
+        lines.add("  Owner       " + keeper(report.seen()));
         lines.add("  Clients     "
                 + report.seen().layout().endpoints().stream()
                         .map(Endpoint::toString)
@@ -156,7 +157,7 @@ final class StatusCommand implements Callable<Integer> {
 
     private static String verdict(Report report, AnsiColours colours) {
         int all = report.members().size();
-        String serve = all == 1 ? " member serves" : " members serve";
+        String serve = all == 1 ? " member ready" : " members ready";
         String count = report.serving() + " of " + all + serve;
         return switch (report.health()) {
             case HEALTHY -> colours.paint(AnsiColours.Tone.GOOD, "healthy") + ", " + count;
@@ -167,7 +168,7 @@ final class StatusCommand implements Callable<Integer> {
                                 member.name() + " (" + PsCommand.state(member).toLowerCase(Locale.ROOT) + ")")
                         .collect(Collectors.joining(", "));
                 yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count
-                        + (silent.isEmpty() ? "" : "; not " + silent)
+                        + (silent.isEmpty() ? "" : "; not ready: " + silent)
                         + (report.storage().isDiskFull() ? "; disk full" : "")
                         + report.storage().alarms().stream()
                                 .map(alarm -> "; alarm " + alarm)
@@ -184,11 +185,10 @@ final class StatusCommand implements Callable<Integer> {
     private static String keeper(ClusterStatus seen) {
         return switch (seen.keeping()) {
             case OWNED ->
-                "process "
-                        + (seen.ownerPid().isPresent() ? seen.ownerPid().getAsLong() : "?")
-                        + ", whose end is its own";
-            case DETACHED -> "nobody: it runs until 'down'";
-            case NONE -> "nobody";
+                "process " + (seen.ownerPid().isPresent() ? seen.ownerPid().getAsLong() : "?")
+                        + " (the cluster stops when it exits)";
+            case DETACHED -> "none (detached, runs until 'down')";
+            case NONE -> "none";
         };
     }
 

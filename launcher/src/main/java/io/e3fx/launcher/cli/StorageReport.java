@@ -24,7 +24,7 @@ final class StorageReport {
     }
 
     static String usage(SpaceQuota quota) {
-        return Amounts.bytes(quota.usedBytes()) + " of " + Amounts.bytes(quota.quotaBytes()) + ", history included";
+        return Amounts.bytes(quota.usedBytes()) + " of " + Amounts.bytes(quota.quotaBytes()) + ", including history";
     }
 
     static void render(JsonGenerator out, StorageStatus storage) {

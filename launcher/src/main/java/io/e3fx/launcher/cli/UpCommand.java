@@ -25,23 +25,23 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = {
-            "Start a local cluster and stay until Ctrl+C, which stops its members.",
-            "The data stays for the next time. Members that run already, left by --detach or",
-            "by the app, are joined: they go on after Ctrl+C, until 'down'.",
-            "A member that cannot start keeps no other from it: it is said why, and what helps."
+            "Start a local cluster in the foreground; Ctrl+C stops its members.",
+            "The data is kept between runs. If members are already running (from --detach or the"
+                    + " app), this command attaches to them; they keep running after Ctrl+C, until 'down'.",
+            "If a member fails to start, the others still start. The cause and a suggested fix" + " are printed."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
-            "0:the members have served, and are stopped or left running as wanted",
-            "1:it could not be started, or runs already; with --detach also: no majority runs",
-            "2:wrong arguments",
-            "130:interrupted by Ctrl+C while the members started",
-            "143:ended by SIGTERM while the members started"
+            "0:the members became ready, and were stopped or left running as requested",
+            "1:the cluster failed to start or is already running; with --detach, also if there" + " is no quorum",
+            "2:invalid arguments",
+            "130:interrupted by Ctrl+C during startup",
+            "143:terminated by SIGTERM during startup"
         },
         footer = {
             "",
-            "The data is in the platform's folder for data or in $E3FX_HOME.",
-            "When this process is killed, the members end by themselves, unless detached.",
+            "Data is stored in the platform's data directory, or in $E3FX_HOME.",
+            "If this process is killed, the members exit too, unless they are detached.",
             "",
             "Examples:",
             "  e3fx up",
@@ -65,16 +65,17 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = {"-m", "--members"},
             paramLabel = "N",
-            description = "How many members a new cluster has: 1, 3, 5 or 7 (default: 3).")
+            description = "Number of members in a new cluster: 1, 3, 5 or 7 (default: 3).")
     private Optional<Integer> members = Optional.empty();
 
     @Option(
             names = {"-p", "--base-port"},
             paramLabel = "PORT",
             description = {
-                "The first client port of a new cluster: members take PORT and PORT+1, PORT+10 and",
-                "PORT+11, … (default: 2379 and 2380, 22379 and 22380, …). Those that are busy or",
-                "belong to another cluster are passed over."
+                "First client port of a new cluster.",
+                "Members use PORT and PORT+1, PORT+10 and PORT+11, … (default: 2379 and 2380, 22379"
+                        + " and 22380, …).",
+                "Ports that are in use or belong to another cluster are skipped."
             })
     private Optional<Integer> basePort = Optional.empty();
 
@@ -82,8 +83,8 @@ final class UpCommand implements Callable<Integer> {
             names = "--host-whitelist",
             paramLabel = "NAMES",
             description = {
-                "Host names that requests may ask for, separated by commas, as the member's flag:",
-                "for all members that are started from now on."
+                "Comma-separated host names that members accept in requests.",
+                "Passed as --host-whitelist to every member started from now on."
             })
     private Optional<String> hostWhitelist = Optional.empty();
 
@@ -92,16 +93,18 @@ final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = {"-d", "--detach"},
-            description = "Return when the members serve, and leave them running until 'down'.")
+            description = "Exit when the members are ready, and leave them running until 'down'.")
     private boolean detach;
 
-    @Option(names = "--fresh", description = "Delete the data first; asks on a terminal, never of a running cluster.")
+    @Option(
+            names = "--fresh",
+            description = "Delete the data first; prompts for confirmation, and fails if the cluster is running.")
     private boolean fresh;
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Found a new cluster with all that is in a file of 'save'.")
+            description = "Bootstrap a new cluster from a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
     @Mixin
@@ -158,7 +161,8 @@ final class UpCommand implements Callable<Integer> {
     private static void checkFile(Path file, KnownCluster known) throws ClusterException, CommandFailure, IOException {
         new SavedCluster(file).check();
         if (known.exists() && file.toRealPath().startsWith(known.folder().toRealPath())) {
-            throw new CommandFailure(ExitCode.FAILED, file + " is in the folder of this very cluster: move it");
+            throw new CommandFailure(
+                    ExitCode.FAILED, file + " is inside this cluster's directory: move it elsewhere first");
         }
     }
 

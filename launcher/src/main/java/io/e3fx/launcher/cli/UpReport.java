@@ -150,7 +150,7 @@ final class UpReport implements ClusterListener {
         lines.add("");
         lines.addAll(table.lines(colours));
         lines.add("");
-        lines.add("The command of each, to start it by hand:");
+        lines.add("To start a member manually:");
         for (MemberLayout member : members) {
             lines.add("  # " + member.name());
             lines.add("  " + cluster.command(member.name()).shellLine());
@@ -175,9 +175,9 @@ final class UpReport implements ClusterListener {
                 switch (afterwards) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";
                     case AS_FOUND ->
-                        "Ctrl+C ends this command alone. The members were to go on without it: "
+                        "Ctrl+C exits only this command. The members are detached and keep running: "
                                 + nextCommands(cluster.layout());
-                    case DETACHED -> "The members go on without this command: " + nextCommands(cluster.layout());
+                    case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join(System.lineSeparator(), lines));
         isServing = true;
@@ -191,14 +191,15 @@ final class UpReport implements ClusterListener {
             return;
         }
         storageProblems = lines;
-        (lines.isEmpty() ? List.of("no alarm is active, and the disk has space") : lines).forEach(this::news);
+        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::news);
     }
 
     /** Says that running members keep the memory that they were started with. */
     void memoryPending(String cluster) {
         console.out()
-                .println("The memory is stored, but running members keep theirs: restart them with '"
-                        + UpCommand.line("down", cluster) + "' and '" + UpCommand.line(cluster) + "'.");
+                .println("The memory setting is saved, but running members keep their current heap: restart"
+                        + " them with '" + UpCommand.line("down", cluster) + "' and '" + UpCommand.line(cluster)
+                        + "'.");
     }
 
     /** Why it could not be done. */
@@ -222,7 +223,7 @@ final class UpReport implements ClusterListener {
     /** The last line. */
     void stopped() {
         if (!failed) {
-            console.out().println("Stopped. The data stays for the next 'up'.");
+            console.out().println("Stopped. The data is kept for the next 'up'.");
         }
     }
 
@@ -233,7 +234,7 @@ final class UpReport implements ClusterListener {
      */
     void left(ClusterLayout layout, boolean isNews) {
         stopping.countDown();
-        String line = "The members that run go on: " + nextCommands(layout);
+        String line = "The running members were left running: " + nextCommands(layout);
         if (failed) {
             console.err().println(line);
         } else if (isNews) {
@@ -243,7 +244,8 @@ final class UpReport implements ClusterListener {
 
     private static String nextCommands(ClusterLayout layout) {
         String name = String.valueOf(layout.folder().getFileName());
-        return "see '" + UpCommand.line("ps", name) + "', stop them with '" + UpCommand.line("down", name) + "'.";
+        return "list them with '" + UpCommand.line("ps", name) + "', stop them with '" + UpCommand.line("down", name)
+                + "'.";
     }
 
     /**
@@ -284,9 +286,9 @@ final class UpReport implements ClusterListener {
     private static String state(NodeStatus status, V2Client member) {
         return switch (status) {
             case NodeStatus.Stopped _ -> "stopped";
-            case NodeStatus.Starting s -> "starting, process " + s.pid();
-            case NodeStatus.Running r -> "running, " + role(member) + ", process " + r.pid();
-            case NodeStatus.Paused p -> "paused, process " + p.pid();
+            case NodeStatus.Starting s -> "starting, PID " + s.pid();
+            case NodeStatus.Running r -> "running, " + role(member) + ", PID " + r.pid();
+            case NodeStatus.Paused p -> "paused, PID " + p.pid();
             case NodeStatus.Failed f -> "failed" + EventWords.withStatus(f.exitCode());
         };
     }

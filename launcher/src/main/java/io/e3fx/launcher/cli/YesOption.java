@@ -11,7 +11,7 @@ final class YesOption {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask; without a terminal to ask on nothing is deleted otherwise.")
+            description = "Do not prompt before deleting; required when there is no terminal.")
     private boolean given;
 
     /**
@@ -23,21 +23,13 @@ final class YesOption {
         if (isRunning(known)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the cluster '"
-                            + known.name()
-                            + "' runs: stop it with 'e3fx down "
-                            + known.name()
-                            + "' before its data can be deleted");
+                    "cluster '" + known.name() + "' is running: stop it with 'e3fx down " + known.name()
+                            + "' before deleting its data");
         }
         confirm(
                 place,
-                "the data of the cluster '"
-                        + known.name()
-                        + "' ("
-                        + Amounts.bytes(known.sizeBytes())
-                        + " in "
-                        + known.folder()
-                        + ")");
+                "the data of cluster '" + known.name() + "' (" + Amounts.bytes(known.sizeBytes()) + " in "
+                        + known.folder() + ")");
     }
 
     /**
@@ -51,10 +43,11 @@ final class YesOption {
         }
         if (!place.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "this deletes " + what + ": say --yes, since there is no terminal to ask on");
+                    ExitCode.FAILED,
+                    "this deletes " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
         if (!place.console().confirm("Delete " + what + "?")) {
-            throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
+            throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was deleted");
         }
     }
 

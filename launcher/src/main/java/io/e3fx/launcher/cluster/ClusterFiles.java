@@ -101,12 +101,9 @@ final class ClusterFiles {
                 // This file is damaged or gone; the other one is probably whole.
             }
         }
-        throw new ClusterException("the cluster's file "
-                + state
-                + " is damaged: write the members' ports into it"
-                + " again, or remove the folder "
-                + state.getParent()
-                + " with all its data");
+        throw new ClusterException(
+                "the cluster file " + state + " is corrupt: restore the members' ports in it, or delete the directory "
+                        + state.getParent() + " with all its data");
     }
 
     void save(ClusterRecord cluster) throws IOException {

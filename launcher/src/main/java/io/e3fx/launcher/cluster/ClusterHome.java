@@ -68,10 +68,8 @@ public record ClusterHome(Path root) {
      */
     public Path folder(String name) {
         if (!isName(name)) {
-            throw new IllegalArgumentException("'"
-                    + name
-                    + "' is no name for a cluster: use letters, digits, dots, underscores and hyphens, 64 at"
-                    + " most");
+            throw new IllegalArgumentException("invalid cluster name '" + name
+                    + "': use at most 64 letters, digits, dots, underscores and hyphens");
         }
         return root.resolve("clusters").resolve(name);
     }

@@ -48,7 +48,7 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
         return members.stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new NoSuchElementException("no member " + name));
+                .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
     }
 
     /** Where clients reach the members. */

@@ -68,7 +68,7 @@ record ClusterOpening(
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> {
             ClusterRecord remembered =
-                    files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+                    files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             return again(files, lock, remembered, starting);
         });
     }
@@ -163,21 +163,19 @@ record ClusterOpening(
     private static void refuseOther(ClusterRecord remembered, ClusterSpec wish) throws ClusterException {
         if (wish.from().isPresent()) {
             throw new ClusterException(
-                    "this cluster exists: found another one from the file, or this one anew with --fresh, which deletes"
-                            + " its data");
+                    "this cluster already exists: restore the file under another name, or recreate this"
+                            + " cluster with --fresh, which deletes its data");
         }
         int members = remembered.members().size();
         if (wish.members().isPresent() && wish.members().getAsInt() != members) {
-            throw new ClusterException("this cluster exists and has "
-                    + members
+            throw new ClusterException("this cluster already exists with " + members
                     + (members == 1 ? " member" : " members")
-                    + ": start it without a number of members, or found it anew with --fresh, which deletes its"
-                    + " data");
+                    + ": start it without a member count, or recreate it with --fresh, which deletes its data");
         }
         if (!wish.isWhereWished(remembered)) {
             throw new ClusterException(
-                    "this cluster exists and has other ports, which stay: start it without a base port, or found it"
-                            + " anew with --fresh, which deletes its data");
+                    "this cluster already exists with different ports: start it without a base port, or"
+                            + " recreate it with --fresh, which deletes its data");
         }
     }
 
@@ -189,7 +187,7 @@ record ClusterOpening(
     static void refuseRunning(ClusterFiles files, String name) throws ClusterException, InterruptedException {
         List<ProcessHandle> running = files.runningProcesses();
         if (files.isMarkedToStay() && !running.isEmpty()) {
-            throw new ClusterException("the cluster '" + name + "' runs: stop it with 'e3fx down " + name + "'");
+            throw new ClusterException("cluster '" + name + "' is running: stop it with 'e3fx down " + name + "'");
         }
         awaitEnd(running);
     }
@@ -203,8 +201,8 @@ record ClusterOpening(
     static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> denied.getFile() + ": permission denied";
-            case FileAlreadyExistsException there -> there.getFile() + " is not a folder";
-            case NoSuchFileException missing -> missing.getFile() + ": no such file or folder";
+            case FileAlreadyExistsException there -> there.getFile() + " is not a directory";
+            case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
             case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
             default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         };
@@ -233,7 +231,7 @@ record ClusterOpening(
                 orphan.destroyForcibly();
                 orphan.onExit().join();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("waiting for an end cannot fail", e);
+                throw new IllegalStateException("unexpected failure while waiting for a process to exit", e);
             }
         }
     }

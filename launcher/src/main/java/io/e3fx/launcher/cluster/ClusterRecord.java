@@ -37,7 +37,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         Entry {
             // Files are called after the member.
             if (!ClusterHome.isName(name)) {
-                throw new IllegalArgumentException("a member without a proper name: " + name);
+                throw new IllegalArgumentException("invalid member name: " + name);
             }
         }
 
@@ -109,7 +109,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
                     && seen.add(member.ports().clientPort())
                     && seen.add(member.ports().peerPort());
             if (!isNew) {
-                throw new IllegalArgumentException("a name or port of " + member.name() + " is taken already");
+                throw new IllegalArgumentException("the name or a port of " + member.name() + " is already in use");
             }
         }
     }
@@ -195,7 +195,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException(
-                        "no member " + name + ": there are " + String.join(", ", ports().keySet())));
+                        "unknown member " + name + ": the members are " + String.join(", ", ports().keySet())));
     }
 
     /** The member with an unfinished change, if there is one. */

@@ -68,7 +68,7 @@ final class ClusterRecordCodec {
             case "joining" -> Optional.of(new Unfinished.Joining());
             case "leaving" -> Optional.of(new Unfinished.Leaving(id));
             case "wiping" -> Optional.of(new Unfinished.Wiping(id));
-            default -> throw new IllegalArgumentException("a change '" + change + "'");
+            default -> throw new IllegalArgumentException("unknown membership change '" + change + "'");
         };
     }
 

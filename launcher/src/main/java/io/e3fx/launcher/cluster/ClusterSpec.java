@@ -47,7 +47,7 @@ public record ClusterSpec(
      */
     public ClusterSpec {
         if (members.isPresent() && !SIZES.contains(members.getAsInt())) {
-            throw new IllegalArgumentException("a cluster has 1, 3, 5 or 7 members, not " + members.getAsInt());
+            throw new IllegalArgumentException("a cluster must have 1, 3, 5 or 7 members, not " + members.getAsInt());
         }
         if (basePort.isPresent()) {
             // An existing cluster may be smaller than a new one.
@@ -78,14 +78,8 @@ public record ClusterSpec(
     }
 
     private static String noRoom(int members, int basePort) {
-        return "the base port of "
-                + members
-                + " members is "
-                + MIN_PORT
-                + " to "
-                + mostBasePort(members)
-                + ", not "
-                + basePort;
+        return "the base port for " + members + " members must be between " + MIN_PORT + " and " + mostBasePort(members)
+                + ", not " + basePort;
     }
 
     /**

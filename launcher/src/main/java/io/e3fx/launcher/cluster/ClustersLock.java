@@ -54,7 +54,7 @@ final class ClustersLock implements AutoCloseable {
         boolean isTaken = false;
         try {
             if (IN_THIS_PROCESS.getHoldCount() > 1) {
-                throw new IllegalStateException("this thread holds it already");
+                throw new IllegalStateException("this thread already holds the lock");
             }
             ClustersLock taken = new ClustersLock(lock(clusters, end));
             isTaken = true;
@@ -89,9 +89,8 @@ final class ClustersLock implements AutoCloseable {
     }
 
     private static ClusterException tooLong(Path clusters) {
-        return new ClusterException("another process is founding or deleting a cluster in "
-                + clusters
-                + " and does not come to an end: try again");
+        return new ClusterException("timed out waiting for another process that is creating or deleting a cluster in "
+                + clusters + ": try again");
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class KnownCluster {
     private static final ClientLimits QUICK =
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
-    private static final String NOTHING_RAN = "no member ran any more; it is stopped for good, and the data stays";
+    private static final String NOTHING_RAN =
+            "no members were running; the cluster is now marked as stopped, and its data is kept";
 
     /** How much of a cluster goes. */
     public enum Extent {
@@ -72,7 +73,7 @@ public final class KnownCluster {
      * @throws ClusterException when it does not exist, or its file is damaged
      */
     public ClusterStatus look() throws ClusterException {
-        ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+        ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
         ClusterStatus.Keeping keeping = keeping();
         ProcessTable runs = files.runs();
@@ -232,7 +233,7 @@ public final class KnownCluster {
     public void setMemory(Optional<MemberMemory> memory) throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             ClusterOpening.refuseRunning(files, name());
-            ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("there is no such cluster"));
+            ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             files.save(record.with(record.settings().withMemory(memory)));
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);

@@ -299,7 +299,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             opening.files().markToStay();
         } catch (IOException e) {
-            throw new ClusterException("cannot mark the cluster to stay: " + e.getMessage(), e);
+            throw new ClusterException("cannot mark the cluster as detached: " + e.getMessage(), e);
         }
     }
 
@@ -308,7 +308,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             opening.files().unmarkToStay();
         } catch (IOException e) {
-            throw new ClusterException("cannot take the mark away: " + e.getMessage(), e);
+            throw new ClusterException("cannot clear the cluster's detached marker: " + e.getMessage(), e);
         }
     }
 
@@ -445,7 +445,7 @@ public final class LocalCluster implements AutoCloseable {
             NodeProcess process = members.get(name);
             if (process == null) {
                 throw new NoSuchElementException(
-                        "no member " + name + ": there are " + String.join(", ", members.keySet()));
+                        "unknown member " + name + ": the members are " + String.join(", ", members.keySet()));
             }
             return process;
         }

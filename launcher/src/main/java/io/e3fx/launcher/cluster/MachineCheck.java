@@ -74,20 +74,18 @@ public final class MachineCheck {
     private static MachineFinding node() {
         try {
             return MachineFinding.ok(
-                    "node", "the member's program is in " + NodeRuntime.find().nodeLib());
+                    "node", "the member jars are in " + NodeRuntime.find().nodeLib());
         } catch (ClusterException e) {
-            return MachineFinding.fail("node", String.valueOf(e.getMessage()), "Build or install e3fx again.");
+            return MachineFinding.fail("node", String.valueOf(e.getMessage()), "Rebuild or reinstall e3fx.");
         }
     }
 
     private MachineFinding folder(Path folder) {
         if (Files.isDirectory(folder) && Files.isWritable(folder)) {
-            return MachineFinding.ok("folder", "data goes to " + cluster.folder());
+            return MachineFinding.ok("folder", "data is stored in " + cluster.folder());
         }
         return MachineFinding.fail(
-                "folder",
-                "cannot write to " + folder,
-                "Make it writable, or choose another place with the variable E3FX_HOME.");
+                "folder", "cannot write to " + folder, "Make it writable, or set E3FX_HOME to another directory.");
     }
 
     private static MachineFinding disk(Path folder) {
@@ -96,27 +94,24 @@ public final class MachineCheck {
         } catch (IOException e) {
             return MachineFinding.fail(
                     "disk",
-                    "a small file cannot be written: " + ClusterOpening.reason(e),
-                    "Look into the disk of " + folder + ".");
+                    "cannot write a test file: " + ClusterOpening.reason(e),
+                    "Check the disk that holds " + folder + ".");
         }
     }
 
     static MachineFinding disk(Duration median) {
-        String what = String.format(
-                java.util.Locale.ROOT, "a small write is on the disk after %.1f ms", median.toNanos() / 1e6);
+        String what =
+                String.format(java.util.Locale.ROOT, "a small write with fsync takes %.1f ms", median.toNanos() / 1e6);
         if (median.compareTo(TOO_SLOW) >= 0) {
             return MachineFinding.fail(
                     "disk",
                     what,
-                    "Members will lose their leader on it: choose a faster disk with the variable E3FX_HOME.");
+                    "The cluster will lose its leader on a disk this slow: set E3FX_HOME to a faster disk.");
         }
         return median.compareTo(SLOW) < 0
                 ? MachineFinding.ok("disk", what)
                 : MachineFinding.warn(
-                        "disk",
-                        what,
-                        "Each write of a cluster waits for the disk: a faster one can be chosen with the variable"
-                                + " E3FX_HOME.");
+                        "disk", what, "Every write waits for fsync: consider setting E3FX_HOME to a faster disk.");
     }
 
     private static MachineFinding space(Path folder) {
@@ -125,12 +120,14 @@ public final class MachineCheck {
             return space(store.getUsableSpace());
         } catch (IOException e) {
             return MachineFinding.warn(
-                    "space", "the free space is not known: " + ClusterOpening.reason(e), "Look that there is 1 GiB.");
+                    "space",
+                    "cannot determine the free space: " + ClusterOpening.reason(e),
+                    "Make sure that 1 GiB is free.");
         }
     }
 
     static MachineFinding space(long bytes) {
-        String what = bytes / MIB + " MiB are free";
+        String what = bytes / MIB + " MiB free";
         if (bytes < FEW_BYTES) {
             return MachineFinding.fail("space", what, "Free disk space: a member exits when the disk is full.");
         }
@@ -175,10 +172,10 @@ public final class MachineCheck {
         } catch (NumberFormatException _) {
             return MachineFinding.warn(
                     "open files",
-                    "the limit is not known",
-                    "Look that it is " + ENOUGH_FILES + " at least ('ulimit -n').");
+                    "cannot determine the limit",
+                    "Make sure that it is at least " + ENOUGH_FILES + " ('ulimit -n').");
         }
-        String what = "a process may open " + files;
+        String what = "the limit is " + files + " per process";
         String remedy = "Raise the limit before 'up': ulimit -n " + 4 * ENOUGH_FILES;
         if (files < FEW_FILES) {
             return MachineFinding.fail("open files", what, remedy);
@@ -203,7 +200,7 @@ public final class MachineCheck {
             return findings;
         } catch (ClusterException e) {
             return List.of(MachineFinding.fail(
-                    "ports", String.valueOf(e.getMessage()), "Or begin anew: e3fx reset " + cluster.name()));
+                    "ports", String.valueOf(e.getMessage()), "Or start over: e3fx reset " + cluster.name()));
         }
     }
 
@@ -224,8 +221,8 @@ public final class MachineCheck {
             Optional<String> taken = otherPorts
                     .owner(port)
                     .map(name -> "belongs to cluster " + name)
-                    .or(() -> ports.isFree(port) ? Optional.empty() : Optional.of("held by " + holder(port)));
-            String remedy = "Nothing needs to be done: " + member + " takes another one.";
+                    .or(() -> ports.isFree(port) ? Optional.empty() : Optional.of("in use by " + holder(port)));
+            String remedy = "No action needed: " + member + " will use another port.";
             findings.add(taken.map(what -> MachineFinding.warn(check, what, remedy))
                     .orElseGet(() -> MachineFinding.ok(check, "free for " + member)));
         }
@@ -236,20 +233,20 @@ public final class MachineCheck {
         String member = seen.member().name();
         MemberPorts its = seen.member().ports();
         if (seen.state().process().isPresent()) {
-            String what = "used by " + member + " itself";
+            String what = "in use by " + member + " itself";
             return List.of(
                     MachineFinding.ok("port " + its.clientPort(), what),
                     MachineFinding.ok("port " + its.peerPort(), what));
         }
         Map<Integer, String> remedies = Map.of(
                 its.clientPort(),
-                "Nothing needs to be done: " + member + " takes another one for clients.",
+                "No action needed: " + member + " will use another client port.",
                 its.peerPort(),
                 "Stop that program: a member cannot change its peer port.");
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(its.clientPort(), its.peerPort())) {
             String check = "port " + port;
-            String what = "held by " + holder(port);
+            String what = "in use by " + holder(port);
             if (ports.isFree(port)) {
                 findings.add(MachineFinding.ok(check, "free for " + member));
             } else {

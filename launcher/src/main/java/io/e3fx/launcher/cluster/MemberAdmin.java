@@ -43,7 +43,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Makes the member leader, and returns when it leads. */
     void lead() throws ClusterException, InterruptedException {
-        var _ = ask("cannot lead", admin -> {
+        var _ = ask("cannot become the leader", admin -> {
             admin.lead();
             return true;
         });
@@ -51,7 +51,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** A snapshot with all that the cluster has committed. */
     SavedCluster snapshot() throws ClusterException, InterruptedException {
-        return new SavedCluster(ask("takes no snapshot", AdminClient::snapshot));
+        return new SavedCluster(ask("cannot take a snapshot", AdminClient::snapshot));
     }
 
     /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled. */
@@ -70,7 +70,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** The faults on purpose. */
     MemberFaults faults() throws ClusterException, InterruptedException {
-        return ask("does not say what is wrong with it", AdminClient::faults);
+        return ask("does not report its injected faults", AdminClient::faults);
     }
 
     /** Loses all messages between the member and the others for this time. */

@@ -70,7 +70,7 @@ final class MemberChanges {
     private static String problem(Entry entry, ClusterException e) {
         String remedies = switch (entry.unfinished().orElseThrow()) {
             case Unfinished.Joining _, Unfinished.Wiping _ ->
-                "try 'start " + entry.name() + "', or give it up with 'remove ";
+                "try 'start " + entry.name() + "', or abandon the change with 'remove ";
             case Unfinished.Leaving _ -> "try 'remove ";
         };
         return e.getMessage() + ": " + remedies + entry.name() + "'";
@@ -239,7 +239,7 @@ final class MemberChanges {
         } catch (MemberList.NotAcceptedException e) {
             // The member is out already, so there is no way back.
             throw new ClusterException(
-                    e.sentence() + ": try 'start " + name + "', or give it up with 'remove " + name + "'", e);
+                    e.sentence() + ": try 'start " + name + "', or abandon the change with 'remove " + name + "'", e);
         }
     }
 
@@ -283,11 +283,11 @@ final class MemberChanges {
         String name = wanted.orElseGet(record::nextName);
         if (!ClusterHome.isName(name)) {
             throw new ClusterException(
-                    "'" + name + "' is no name for a member: use letters, digits, dots, underscores and hyphens");
+                    "invalid member name '" + name + "': use letters, digits, dots, underscores and hyphens");
         }
         // Not all file systems tell capital letters from small ones.
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
-            throw new ClusterException("there is a member " + name + " already");
+            throw new ClusterException("member " + name + " already exists");
         }
         if (record.members().size() >= MOST_MEMBERS) {
             throw new ClusterException(Refusal.of(Refusal.Reason.MOST_MEMBERS, MOST_MEMBERS));

@@ -81,7 +81,7 @@ record MemberList(List<MemberLayout> serving) {
                     .map(Member::id)
                     .findFirst();
         } catch (EtcdException e) {
-            throw new ClusterException("cannot ask for the members: " + e.getMessage(), e);
+            throw new ClusterException("cannot list the members: " + e.getMessage(), e);
         }
     }
 
@@ -142,16 +142,14 @@ record MemberList(List<MemberLayout> serving) {
     }
 
     private static String refusal(RefusedException e) {
-        return "the cluster refuses the change: " + e.getMessage();
+        return "the cluster rejected the change: " + e.getMessage();
     }
 
     private static void pause(long end, Exception last) throws NotAcceptedException, InterruptedException {
         if (System.nanoTime() > end) {
             throw new NotAcceptedException(
-                    "the cluster did not accept the change within "
-                            + DEADLINE.toSeconds()
-                            + " s (all members must have been in touch for 5 s): "
-                            + last.getMessage(),
+                    "the cluster did not accept the change within " + DEADLINE.toSeconds()
+                            + " s (all members must be connected for at least 5 s): " + last.getMessage(),
                     last);
         }
         Thread.sleep(PAUSE);

@@ -23,7 +23,8 @@ public record MemberMemory(long mebibytes) {
      */
     public MemberMemory {
         if (mebibytes < MIN_MEBIBYTES || mebibytes > MAX_MEBIBYTES) {
-            throw new IllegalArgumentException("the memory of a member is 128m to 1024g, not " + mebibytes + "m");
+            throw new IllegalArgumentException(
+                    "the memory of a member must be between 128m and 1024g, not " + mebibytes + "m");
         }
     }
 

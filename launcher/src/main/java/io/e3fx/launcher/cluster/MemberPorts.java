@@ -15,10 +15,10 @@ public record MemberPorts(int clientPort, int peerPort) {
 
     public MemberPorts {
         if (clientPort < 1 || clientPort > MAX_PORT || peerPort < 1 || peerPort > MAX_PORT) {
-            throw new IllegalArgumentException("a port is 1 to 65535: " + clientPort + ", " + peerPort);
+            throw new IllegalArgumentException("ports must be between 1 and 65535: " + clientPort + ", " + peerPort);
         }
         if (clientPort == peerPort) {
-            throw new IllegalArgumentException("client and peer port are the same: " + clientPort);
+            throw new IllegalArgumentException("the client port and peer port must differ: " + clientPort);
         }
     }
 

@@ -111,7 +111,7 @@ public final class NodeCache {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has it", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -142,7 +142,7 @@ public final class NodeCache {
             Files.move(output, file);
             return runtime.withCache(file);
         } catch (IOException | EtcdException e) {
-            throw new ClusterException("the nodes' cache was not made: " + e.getMessage(), e);
+            throw new ClusterException("cannot create the AOT cache for members: " + e.getMessage(), e);
         } finally {
             training.processes.forEach(Process::destroyForcibly);
         }
@@ -191,7 +191,7 @@ public final class NodeCache {
         Process trainee = processes.getFirst();
         trainee.getOutputStream().close();
         if (!trainee.waitFor(END_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IOException("the trained member did not exit");
+            throw new IOException("the member used for AOT training did not exit");
         }
     }
 
@@ -220,10 +220,8 @@ public final class NodeCache {
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             while (!isHealthy(client)) {
                 if (System.nanoTime() > end || !processes.stream().allMatch(Process::isAlive)) {
-                    throw new ClusterException("the nodes' cache was not made: "
-                            + member.name()
-                            + " did not serve, see "
-                            + member.logFile());
+                    throw new ClusterException("cannot create the AOT cache for members: " + member.name()
+                            + " did not become ready, see " + member.logFile());
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
             }

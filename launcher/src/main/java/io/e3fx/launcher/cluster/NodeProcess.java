@@ -86,7 +86,7 @@ final class NodeProcess {
         return switch (status()) {
             case NodeStatus.Running _, NodeStatus.Paused _ -> Optional.empty();
             case NodeStatus.Starting _ ->
-                Optional.of(member.name() + " runs and does not serve yet (log: " + member.logFile() + ")");
+                Optional.of(member.name() + " is running but not ready yet (log: " + member.logFile() + ")");
             case NodeStatus.Stopped _ -> Optional.of(member.name() + " was stopped");
             case NodeStatus.Failed failed -> Optional.of(failed.explain(member));
         };
@@ -249,7 +249,7 @@ final class NodeProcess {
 
     private Held running() throws ClusterException {
         return process.orElseThrow(() ->
-                new ClusterException(member.name() + " does not run: start it with 'start " + member.name() + "'"));
+                new ClusterException(member.name() + " is not running: start it with 'start " + member.name() + "'"));
     }
 
     /** Whether there is a process, paused or not. */
@@ -270,7 +270,7 @@ final class NodeProcess {
     synchronized void requireAwake() throws ClusterException {
         long pid = running().handle().pid();
         if (status instanceof NodeStatus.Paused || Signals.isPaused(pid)) {
-            throw new ClusterException(member.name() + " is paused: let it go on with 'resume " + member.name() + "'");
+            throw new ClusterException(member.name() + " is paused: resume it with 'resume " + member.name() + "'");
         }
     }
 
@@ -301,7 +301,7 @@ final class NodeProcess {
         } catch (TimeoutException _) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("waiting for an end cannot fail", e);
+            throw new IllegalStateException("unexpected failure while waiting for a process to exit", e);
         }
     }
 

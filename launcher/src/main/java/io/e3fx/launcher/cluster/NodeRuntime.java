@@ -36,11 +36,11 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         Path lib = Optional.ofNullable(System.getProperty("e3fx.node.lib"))
                 .map(Path::of)
                 .or(NodeRuntime::besideLauncher)
-                .orElseThrow(() -> new ClusterException("the node's jars were not found: set -De3fx.node.lib=FOLDER"));
+                .orElseThrow(() -> new ClusterException("cannot find the member jars: set -De3fx.node.lib=DIRECTORY"));
         Path absolute = lib.toAbsolutePath().normalize();
         Path jar = nodeJar(absolute)
-                .orElseThrow(() -> new ClusterException(
-                        "the node's jars are not in " + absolute + ": build or install e3fx again"));
+                .orElseThrow(() ->
+                        new ClusterException("the member jars are not in " + absolute + ": rebuild or reinstall e3fx"));
         Path javaHome = Path.of(System.getProperty("java.home"));
         return new NodeRuntime(javaHome, jar, cache(absolute, javaHome));
     }

@@ -77,12 +77,12 @@ public sealed interface NodeStatus {
         /** How a process ended, to be put behind its member's name. */
         static String end(OptionalInt exitCode) {
             if (exitCode.isEmpty()) {
-                return "ended";
+                return "exited";
             }
             return switch (exitCode.getAsInt()) {
                 case NOT_STARTED -> "could not be started";
                 case KILLED -> "was killed";
-                default -> "ended with status " + exitCode.getAsInt();
+                default -> "exited with status " + exitCode.getAsInt();
             };
         }
 

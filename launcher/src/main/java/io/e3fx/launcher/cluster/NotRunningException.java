@@ -6,10 +6,7 @@ public final class NotRunningException extends ClusterException {
     private static final long serialVersionUID = 1L;
 
     NotRunningException(String cluster) {
-        super("the cluster '"
-                + cluster
-                + "' does not run: start it with 'e3fx up"
-                + (cluster.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + cluster)
-                + "'");
+        super("cluster '" + cluster + "' is not running: start it with 'e3fx up"
+                + (cluster.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + cluster) + "'");
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class OrderHandler {
 
     /** The answer to an order that ends the cluster. */
-    static final String ALL_STOPPED = "all members are stopped; the data stays";
+    static final String ALL_STOPPED = "all members are stopped; the data is kept";
 
     /** Enough for a cold Java process on a slow and busy machine, and a log to be read; usually a few seconds. */
     private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
@@ -62,7 +62,7 @@ final class OrderHandler {
             }
             case Order.Kill(var member) -> {
                 cluster.kill(member);
-                yield member + " is killed";
+                yield member + " was killed";
             }
             case Order.Pause(var member) -> {
                 cluster.pause(member);
@@ -70,7 +70,7 @@ final class OrderHandler {
             }
             case Order.Resume(var member) -> {
                 cluster.resume(member);
-                yield member + " goes on";
+                yield member + " was resumed";
             }
             case Order.Isolate(var member, var lasting) -> {
                 faults.isolate(member, lasting);
@@ -90,15 +90,15 @@ final class OrderHandler {
             }
             case Order.Add(var name) -> {
                 String member = cluster.changes().add(name);
-                yield member + " serves at " + cluster.layout().member(member).endpoint();
+                yield member + " is ready at " + cluster.layout().member(member).endpoint();
             }
             case Order.Remove(var member) -> {
                 cluster.changes().remove(member);
-                yield member + " is removed, its data is deleted";
+                yield member + " was removed and its data deleted";
             }
             case Order.Wipe(var member) -> {
                 cluster.changes().wipe(member);
-                yield member + " has joined again, empty, as a new member";
+                yield member + " was wiped and has rejoined as a new member";
             }
             case Order.Down() -> {
                 cluster.endWithOwner();
@@ -153,16 +153,16 @@ final class OrderHandler {
     /** The result of a start. Without a majority no member serves, through no fault of its own. */
     private String outcome(String name) throws ClusterException {
         if (!cluster.record().has(name)) {
-            return name + " is no member any more";
+            return name + " is no longer a member";
         }
         NodeProcess process = cluster.member(name);
         if (process.isStarting() && !cluster.quorum().isThere()) {
-            return name + " runs";
+            return name + " is running";
         }
         Optional<String> problem = process.whyItDoesNotServe();
         if (problem.isPresent()) {
             throw new ClusterException(problem.get());
         }
-        return name + " serves at " + process.member().endpoint();
+        return name + " is ready at " + process.member().endpoint();
     }
 }

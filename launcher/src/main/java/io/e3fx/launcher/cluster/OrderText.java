@@ -83,6 +83,6 @@ final class OrderText {
     }
 
     private static IllegalArgumentException noOrder(String line) {
-        return new IllegalArgumentException("not an order: " + line);
+        return new IllegalArgumentException("invalid command: " + line);
     }
 }

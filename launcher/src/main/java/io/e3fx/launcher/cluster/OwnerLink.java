@@ -80,11 +80,11 @@ record OwnerLink(int port, String secret) {
             throw new ClusterException(
                     answer.startsWith(OwnerPort.ERROR)
                             ? answer.substring(OwnerPort.ERROR.length())
-                            : "the cluster's owner ended before it had carried out the order");
+                            : "the process that owns the cluster exited before it completed the command");
         } catch (java.net.ConnectException _) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new ClusterException("the cluster's owner gave no answer: " + e.getMessage(), e);
+            throw new ClusterException("the process that owns the cluster did not respond: " + e.getMessage(), e);
         }
     }
 

@@ -124,7 +124,7 @@ final class OwnerPort implements AutoCloseable {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) {
             if (line.length() == MOST_LINE_CHARACTERS) {
-                throw new IOException("too long for an order");
+                throw new IOException("the command is too long");
             }
             line.append((char) c);
         }
@@ -146,7 +146,7 @@ final class OwnerPort implements AutoCloseable {
             return ERROR + (e.getMessage() == null ? e.toString() : e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return ERROR + "the cluster is being closed";
+            return ERROR + "the cluster is shutting down";
         }
     }
 }

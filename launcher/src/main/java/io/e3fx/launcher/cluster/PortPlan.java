@@ -188,14 +188,10 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
             }
             boolean isCrowded = IntStream.of(candidates)
                     .anyMatch(port -> otherPorts.owner(port).isPresent());
-            throw new ClusterException("no free port for "
-                    + member
-                    + " from "
-                    + IntStream.of(candidates).min().orElse(wanted)
-                    + " to "
-                    + IntStream.of(candidates).max().orElse(wanted)
-                    + ": stop a program that uses one"
-                    + (isCrowded ? ", or forget a cluster with 'e3fx reset NAME --forget'" : ""));
+            throw new ClusterException("no free port for " + member + " between "
+                    + IntStream.of(candidates).min().orElse(wanted) + " and "
+                    + IntStream.of(candidates).max().orElse(wanted) + ": stop a program that uses one of them"
+                    + (isCrowded ? ", or delete a cluster with 'e3fx reset NAME --forget'" : ""));
         }
 
         private void tell(String member, PortUse use, int wanted, int chosen) {

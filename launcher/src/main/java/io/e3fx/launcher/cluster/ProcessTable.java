@@ -119,7 +119,7 @@ record ProcessTable(SequencedMap<String, Run> runs) {
             }
         }
         if (pid < 1) {
-            throw new IllegalArgumentException("a process without a number");
+            throw new IllegalArgumentException("a process entry has no PID");
         }
         OptionalInt status = exitCode;
         Optional<String> words = lastWords;

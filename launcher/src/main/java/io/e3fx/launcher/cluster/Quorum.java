@@ -15,7 +15,7 @@ public record Quorum(int members, int running) {
 
     /** A line for the user. */
     public String sentence() {
-        String count = running + " of " + members + (members == 1 ? " member runs" : " members run");
-        return isThere() ? count : count + "; without a majority nothing can be read or written";
+        String count = running + " of " + members + (members == 1 ? " member running" : " members running");
+        return isThere() ? count : count + "; without a quorum, reads and writes fail";
     }
 }

@@ -12,23 +12,21 @@ public record Refusal(Reason reason, List<String> values) {
 
     /** What is in the way, as the command line says it. */
     public enum Reason {
-        IN_USE("this cluster runs already (process %s): use it at %s, or stop it there"),
+        IN_USE("this cluster is already running (process %s): use it at %s, or stop it from that process"),
         BEING_STARTED("this cluster is being started by another process"),
-        FOLDER("cannot use the folder %s: %s"),
-        PEER_PORT("port %s, its peer port, is used by %s, and a member cannot change it: stop that program"),
-        PEER_PORT_OF_OTHER(
-                "port %1$s, its peer port, is used by the cluster '%2$s', which has it too, and a member cannot change"
-                        + " it: stop that cluster with 'e3fx down %2$s'"),
-        MOST_MEMBERS("there are %s members, which is the most there can be here"),
+        FOLDER("cannot use the directory %s: %s"),
+        PEER_PORT("peer port %s is in use by %s, and a member cannot change its peer port: stop that program"),
+        PEER_PORT_OF_OTHER("peer port %1$s is also assigned to cluster '%2$s', which is using it, and a member"
+                + " cannot change its peer port: stop that cluster with 'e3fx down %2$s'"),
+        MOST_MEMBERS("the cluster has %s members, the maximum for a local cluster"),
         REMOVES_LAST("%s is the last member: 'down' stops the cluster, 'reset' deletes its data"),
-        WIPES_LAST("%s is the last member: 'reset' deletes the data of a cluster that is stopped"),
-        JOIN_UNFINISHED("a change of %1$s is not finished: first use 'start %1$s' or 'remove %1$s'"),
-        REMOVAL_UNFINISHED("a change of %1$s is not finished: first use 'remove %1$s'"),
-        OTHERS_SILENT(
-                "not now, for a member can be added only while all others serve: not %s; 'start' or 'remove' these"
-                        + " first"),
-        NO_MAJORITY("not now, for the others would be no healthy majority: %s of %s serve"),
-        NO_OTHER("not now, for no other member serves");
+        WIPES_LAST("%s is the last member: stop the cluster and use 'reset' to delete its data"),
+        JOIN_UNFINISHED("a membership change for %1$s is incomplete: run 'start %1$s' or 'remove %1$s' first"),
+        REMOVAL_UNFINISHED("a membership change for %1$s is incomplete: run 'remove %1$s' first"),
+        OTHERS_SILENT("a member can be added only while all others are ready; not ready: %s; 'start' or"
+                + " 'remove' them first"),
+        NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
+        NO_OTHER("no other member is ready");
 
         private final String sentence;
 

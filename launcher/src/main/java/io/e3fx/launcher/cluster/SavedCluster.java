@@ -33,12 +33,12 @@ public record SavedCluster(Path file) {
      */
     public void check() throws ClusterException {
         if (!Files.isRegularFile(file)) {
-            throw new ClusterException("there is no file " + file);
+            throw new ClusterException("no such file: " + file);
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] head = in.readNBytes(WORD.length + 1);
             if (head.length <= WORD.length || !Arrays.equals(WORD, Arrays.copyOf(head, WORD.length))) {
-                throw new ClusterException(file + " is no file of 'e3fx save'");
+                throw new ClusterException(file + " was not written by 'e3fx save'");
             }
             if (head[WORD.length] > NEWEST_FORM) {
                 throw new ClusterException(file + " was saved by a newer version of e3fx");
@@ -52,12 +52,12 @@ public record SavedCluster(Path file) {
                 left = piece.length == 0 ? 0 : left - piece.length;
             }
             if (!MessageDigest.isEqual(digest.digest(), in.readNBytes(DIGEST_BYTES))) {
-                throw new ClusterException(file + " is damaged");
+                throw new ClusterException(file + " is corrupt");
             }
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

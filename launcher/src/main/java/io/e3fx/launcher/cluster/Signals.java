@@ -87,7 +87,7 @@ final class Signals {
 
     private static void send(String signal, long pid) throws ClusterException, InterruptedException {
         if (!canPause()) {
-            throw new ClusterException("this system cannot pause a process");
+            throw new ClusterException("pausing a process is not supported on this system");
         }
         try {
             Process kill = new ProcessBuilder("sh", "-c", "kill " + signal + " " + pid)
@@ -95,7 +95,7 @@ final class Signals {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (kill.waitFor() != 0) {
-                throw new ClusterException("process " + pid + " took no signal: it has ended");
+                throw new ClusterException("cannot signal process " + pid + ": it has exited");
             }
         } catch (IOException e) {
             throw new ClusterException("cannot run 'sh': " + e.getMessage(), e);

@@ -26,7 +26,7 @@ final class SmallJson {
     /** Throws {@link IllegalArgumentException} for another token than the wanted one. */
     static void expect(JsonToken found, JsonToken wanted) {
         if (found != wanted) {
-            throw new IllegalArgumentException(found + ", not " + wanted);
+            throw new IllegalArgumentException(found + " found, expected " + wanted);
         }
     }
 }

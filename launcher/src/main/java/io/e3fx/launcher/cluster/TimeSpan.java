@@ -20,7 +20,8 @@ public final class TimeSpan {
     public static Duration parse(String text) {
         Matcher written = WRITTEN.matcher(text);
         if (text.isEmpty() || !written.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no time: write it as 200ms, 60s, 5m, 1h or 1m30s");
+            throw new IllegalArgumentException(
+                    "invalid duration '" + text + "': use a form such as 200ms, 60s, 5m, 1h or 1m30s");
         }
         return Duration.ofHours(number(written, 1))
                 .plusMinutes(number(written, 2))

@@ -22,14 +22,14 @@ class BenchCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    --api 4                            | --api is 2 or 3
+                    --api 4                            | --api must be 2 or 3
                     --load nosuch                      | Invalid value for option '--load'
-                    --api 2 --load put,watch           | there is no load 'watch' of the v2 API
-                    --connections 1,0                  | --connections are 1 to 10000
-                    --rounds 0                         | there must be a round, and some time for it
-                    --time 0s                          | there must be a round, and some time for it
+                    --api 2 --load put,watch           | workload 'watch' is not available for the v2 API
+                    --connections 1,0                  | --connections must be between 1 and 10000
+                    --rounds 0                         | the number of rounds and their duration must be positive
+                    --time 0s                          | the number of rounds and their duration must be positive
                     --endpoints ftp://127.0.0.1        | --endpoints: URL scheme must be http or https
-                    demo --endpoints http://127.0.0.1  | name a local cluster or --endpoints, not both
+                    demo --endpoints http://127.0.0.1  | specify either a local cluster or --endpoints, not both
                     """)
     void wrongArgumentsAreNamed(String arguments, String message) {
         CommandRun ran = CommandRun.of(home, ("bench " + arguments).split(" "));
@@ -52,11 +52,11 @@ class BenchCommandTest {
 
             CommandRun piped = CommandRun.of(home, "bench", "--endpoints", url);
             assertThat(piped.status()).isEqualTo(1);
-            assertThat(piped.err()).contains(url).contains("say --yes");
+            assertThat(piped.err()).contains(url).contains("pass --yes");
 
             CommandRun refused = CommandRun.onTerminal(home, "n\n", "bench", "--endpoints", url);
             assertThat(refused.status()).isEqualTo(1);
-            assertThat(refused.err()).isEqualTo("e3fx: nothing was measured\n");
+            assertThat(refused.err()).isEqualTo("e3fx: cancelled, nothing was measured\n");
         }
     }
 }

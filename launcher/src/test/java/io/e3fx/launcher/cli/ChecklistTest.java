@@ -35,7 +35,7 @@ class ChecklistTest {
 
     @Test
     void eachMemberAndTheLeaderHaveALineThatFillsInPlace() {
-        assertThat(checklist.lines(AnsiColours.NONE)).containsExactly("  · etcd1", "  · etcd2", "  · a leader");
+        assertThat(checklist.lines(AnsiColours.NONE)).containsExactly("  · etcd1", "  · etcd2", "  · leader election");
 
         checklist.note(new ClusterEvent.PortsChosen("etcd2", new MemberPorts(3, 4)));
         checklist.note(new ClusterEvent.ProcessStarted("etcd1", 7));
@@ -45,15 +45,16 @@ class ChecklistTest {
         assertThat(checklist.lines(AnsiColours.NONE))
                 .containsExactly(
                         "  … etcd1  listening at http://127.0.0.1:1",
-                        "  · etcd2  port 3 for clients, 4 for members",
-                        "  · a leader");
+                        "  · etcd2  client port 3, peer port 4",
+                        "  · leader election");
 
         checklist.note(new ClusterEvent.Ready("etcd1", endpoint));
         checklist.note(new ClusterEvent.Died("etcd2", OptionalInt.of(1), List.of()));
         checklist.note(new ClusterEvent.LeaderKnown("etcd1"));
 
         assertThat(checklist.lines(AnsiColours.NONE))
-                .containsExactly("  ✔ etcd1  ready at http://127.0.0.1:1", "  ✘ etcd2  ended", "  ✔ etcd1 leads");
+                .containsExactly(
+                        "  ✔ etcd1  ready at http://127.0.0.1:1", "  ✘ etcd2  exited", "  ✔ etcd1 is the leader");
     }
 
     @Test
@@ -63,7 +64,7 @@ class ChecklistTest {
 
         assertThat(checklist.lines(AnsiColours.NONE))
                 .startsWith(
-                        "  ! etcd1: port 2379 is used by nginx (process 7), its client port is 2389 until it is free");
+                        "  ! etcd1: port 2379 is in use by nginx (process 7); using client port 2389 until it is free");
     }
 
     @Test
@@ -71,7 +72,7 @@ class ChecklistTest {
         checklist.note(new ClusterEvent.PortsOfOther(2379, "a", List.of(2389, 22389, 32389)));
 
         assertThat(checklist.lines(AnsiColours.NONE))
-                .startsWith("  ! port 2379 belongs to cluster a: here clients use 2389, 22389, 32389");
+                .startsWith("  ! port 2379 belongs to cluster a; this cluster's client ports: 2389, 22389, 32389");
     }
 
     @Test

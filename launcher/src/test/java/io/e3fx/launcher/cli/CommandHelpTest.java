@@ -6,8 +6,11 @@ import io.e3fx.launcher.cli.terminal.Console;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -30,6 +33,22 @@ class CommandHelpTest {
                 new PrintStream(OutputStream.nullOutputStream()),
                 new PrintStream(OutputStream.nullOutputStream()));
         return Main.commandLine(console, Map.of());
+    }
+
+    /** Command lists and shell completion show only the first element of a description, so none may end mid-sentence. */
+    @Test
+    void descriptionsConsistOfWholeSentences() {
+        assertThat(descriptions(line()))
+                .contains("Delete a member's data and add it again with a new ID.", "Grant a lease.")
+                .allSatisfy(paragraph -> assertThat(paragraph).endsWith("."));
+    }
+
+    private static Stream<String> descriptions(CommandLine command) {
+        CommandLine.Model.CommandSpec spec = command.getCommandSpec();
+        Stream<String> own = Stream.concat(
+                Arrays.stream(spec.usageMessage().description()),
+                spec.args().stream().flatMap(argument -> Arrays.stream(argument.description())));
+        return Stream.concat(own, command.getSubcommands().values().stream().flatMap(CommandHelpTest::descriptions));
     }
 
     @ParameterizedTest

@@ -50,7 +50,7 @@ class DetachedIT {
         assertThat(up.waitFor(90, TimeUnit.SECONDS)).isTrue();
         String said = Files.readString(output);
         assertThat(up.exitValue()).as(said).isZero();
-        assertThat(said).contains("The members go on without this command");
+        assertThat(said).contains("The members keep running in the background");
     }
 
     @AfterEach
@@ -63,19 +63,20 @@ class DetachedIT {
         assertThat(run("status").status()).isZero();
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
-        assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 is killed\n", ""));
+        assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
         assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains("leader", " MiB");
         assertThat(run("status").status()).isEqualTo(4);
         assertThat(run("kill", "etcd2").err())
-                .isEqualTo("e3fx: etcd2 does not run: start it with 'e3fx start etcd2'\n");
-        assertThat(run("start", "etcd2").out()).startsWith("etcd2 serves at http://127.0.0.1:");
-        assertThat(run("lead", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 leads\n", ""));
+                .isEqualTo("e3fx: etcd2 is not running: start it with 'e3fx start etcd2'\n");
+        assertThat(run("start", "etcd2").out()).startsWith("etcd2 is ready at http://127.0.0.1:");
+        assertThat(run("lead", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 is the leader\n", ""));
         assertThat(run("status", "--json").out()).contains("\"health\":\"healthy\"", "\"leader\":\"etcd2\"");
         assertThat(run("logs", "-n", "200").out()).contains("etcd2 | ", "starting name=etcd2");
         assertThat(run("up", "--fresh", "--yes").err())
-                .contains("the cluster 'default' runs: stop it with 'e3fx down default'");
+                .contains("cluster 'default' is running: stop it with 'e3fx down default'");
 
-        assertThat(run("down")).isEqualTo(new CommandRun(0, "default: all members are stopped; the data stays\n", ""));
+        assertThat(run("down"))
+                .isEqualTo(new CommandRun(0, "default: all members are stopped; the data is kept\n", ""));
         assertThat(run("down").status()).isEqualTo(3);
         assertThat(run("ps").out()).doesNotContain(" Up ").contains("Stopped");
     }
@@ -86,7 +87,7 @@ class DetachedIT {
         Process up = e3fx(output, "up");
         try {
             ClusterFixture.await(
-                    "it serves", PATIENCE, () -> Files.readString(output).contains("Ctrl+C ends this command alone."));
+                    "it serves", PATIENCE, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
             assertThat(run("ls").out()).contains("running", "3 of 3");
 
             up.destroy();
@@ -94,7 +95,8 @@ class DetachedIT {
             assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(up.exitValue()).isZero();
             assertThat(Files.readString(output))
-                    .endsWith("The members that run go on: see 'e3fx ps', stop them with 'e3fx down'.\n");
+                    .endsWith(
+                            "The running members were left running: list them with 'e3fx ps', stop them with 'e3fx down'.\n");
             assertThat(run("ls").out()).contains("detached", "3 of 3");
         } finally {
             up.destroyForcibly().waitFor();

@@ -48,8 +48,8 @@ class FailedMemberIT {
         CommandRun up = CommandProcess.run(home, "up", "--detach");
 
         assertThat(up.status()).as(up.out()).isZero();
-        assertThat(up.out()).contains("etcd2 ended with status 1: ", "'e3fx wipe etcd2'", "'e3fx start etcd2'");
-        String reason = up.out().replaceFirst("(?s).*\n(etcd2 ended with status 1: [^\n]+).*", "$1");
+        assertThat(up.out()).contains("etcd2 exited with status 1: ", "'e3fx wipe etcd2'", "'e3fx start etcd2'");
+        String reason = up.out().replaceFirst("(?s).*\n(etcd2 exited with status 1: [^\n]+).*", "$1");
         assertThat(CommandRun.of(home, "ps").out()).contains("Exit 1", reason);
         assertThat(CommandRun.of(home, "ls").out()).contains("2 of 3", reason);
         CommandRun status = CommandRun.of(home, "status");
@@ -57,7 +57,7 @@ class FailedMemberIT {
         assertThat(status.out()).contains(reason);
 
         assertThat(CommandRun.of(home, "wipe", "etcd2", "--yes"))
-                .isEqualTo(new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
+                .isEqualTo(new CommandRun(0, "etcd2 was wiped and has rejoined as a new member\n", ""));
         assertThat(CommandRun.of(home, "status").status()).isZero();
     }
 
@@ -72,12 +72,12 @@ class FailedMemberIT {
         assertThat(up.status()).isEqualTo(1);
         assertThat(up.out())
                 .contains(
-                        "e3fx: etcd1 ended with status 1: ",
-                        "\netcd2 ended with status 1: ",
-                        "\netcd3 ended with status 1: ");
+                        "e3fx: etcd1 exited with status 1: ",
+                        "\netcd2 exited with status 1: ",
+                        "\netcd3 exited with status 1: ");
         assertThat(CommandRun.of(home, "ls").out()).contains("stopped", "0 of 3");
         assertThat(CommandRun.of(home, "ps").out())
-                .contains("etcd1 ended with status 1: ")
+                .contains("etcd1 exited with status 1: ")
                 .doesNotContain("e3fx wipe");
     }
 }

@@ -36,8 +36,7 @@ class MainTest {
                 .contains("--swap-with-index")
                 .isEqualTo(run("ctl", "set", "--help").out());
         assertThat(run("help", "up").out()).contains("Ctrl+C");
-        assertThat(run("help", "nosuch"))
-                .isEqualTo(new Ran(2, "", "e3fx: there is no command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("help", "nosuch")).isEqualTo(new Ran(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
     }
 
     @ParameterizedTest
@@ -51,8 +50,8 @@ class MainTest {
 
     @Test
     void badArgumentsAreOneLineAndAHintWithStatus2() {
-        assertThat(run("nosuch")).isEqualTo(new Ran(2, "", "e3fx: there is no command 'nosuch'\nTry: e3fx help\n"));
-        assertThat(run("env", "--api", "4")).isEqualTo(new Ran(2, "", "e3fx: --api is 2 or 3, not 4\n"));
+        assertThat(run("nosuch")).isEqualTo(new Ran(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("env", "--api", "4")).isEqualTo(new Ran(2, "", "e3fx: --api must be 2 or 3, not 4\n"));
         assertThat(run("up", "--nosuch"))
                 .isEqualTo(new Ran(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
     }
@@ -64,8 +63,8 @@ class MainTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err())
-                .startsWith("e3fx: the folder for data, /data")
-                .endsWith("cannot be reached in this locale: set LC_ALL to one with UTF-8, such as C.UTF-8\n");
+                .startsWith("e3fx: cannot access the data directory /data")
+                .endsWith(" in this locale: set LC_ALL to a UTF-8 locale, such as C.UTF-8\n");
     }
 
     @Test

@@ -74,14 +74,14 @@ class OrdersIT {
 
     @Test
     void aKilledMemberIsShownAndMissedByNobodyAndCatchesUp() throws Exception {
-        assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 is killed\n", ""));
+        assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
         assertThat(run("ps").out()).containsPattern("etcd2 .*Exit 137");
         awaitWritten("etcd1", "/kill", "1");
         awaitWritten("etcd3", "/kill", "2");
         assertThat(run("isolate", "etcd2").err())
-                .isEqualTo("e3fx: etcd2 does not run: start it with 'e3fx start etcd2'\n");
+                .isEqualTo("e3fx: etcd2 is not running: start it with 'e3fx start etcd2'\n");
 
-        assertThat(run("start", "etcd2").out()).startsWith("etcd2 serves at http://127.0.0.1:");
+        assertThat(run("start", "etcd2").out()).startsWith("etcd2 is ready at http://127.0.0.1:");
         awaitRead("etcd2", "/kill", "2");
     }
 
@@ -93,11 +93,11 @@ class OrdersIT {
         for (String order : List.of("isolate", "slow", "heal", "lead")) {
             assertThat(run(order, "etcd3"))
                     .as(order)
-                    .isEqualTo(new CommandRun(1, "", "e3fx: etcd3 is paused: let it go on with 'e3fx resume etcd3'\n"));
+                    .isEqualTo(new CommandRun(1, "", "e3fx: etcd3 is paused: resume it with 'e3fx resume etcd3'\n"));
         }
-        assertThat(run("add").err()).contains("only while all others serve: not etcd3");
+        assertThat(run("add").err()).contains("only while all others are ready; not ready: etcd3");
 
-        assertThat(run("resume", "etcd3").out()).isEqualTo("etcd3 goes on\n");
+        assertThat(run("resume", "etcd3").out()).isEqualTo("etcd3 was resumed\n");
         awaitRead("etcd3", "/pause", "1");
     }
 
@@ -118,7 +118,7 @@ class OrdersIT {
             assertGivesUp(() -> client.get("/isolate", ReadOption.QUORUM));
             assertGivesUp(() -> client.set("/isolate", "lost"));
         }
-        assertThat(run("status").out()).contains("degraded, 2 of 3 members serve", "On purpose  " + isolated);
+        assertThat(run("status").out()).contains("degraded, 2 of 3 members ready", "Faults      " + isolated);
 
         assertThat(run("heal", isolated).out()).isEqualTo(isolated + " is healed\n");
         awaitRead(isolated, "/isolate", "meanwhile");
@@ -153,7 +153,7 @@ class OrdersIT {
     @Test
     void theLeadershipGoesWhereItIsOrdered() throws Exception {
         for (String member : names()) {
-            assertThat(run("lead", member)).isEqualTo(new CommandRun(0, member + " leads\n", ""));
+            assertThat(run("lead", member)).isEqualTo(new CommandRun(0, member + " is the leader\n", ""));
             assertThat(awaitLeader(names())).isEqualTo(member);
         }
     }
@@ -163,9 +163,9 @@ class OrdersIT {
         awaitWritten("etcd2", "/wipe", "kept");
         String before = id("etcd2");
 
-        assertThat(run("wipe", "etcd2").err()).contains("this deletes the data of the member etcd2");
+        assertThat(run("wipe", "etcd2").err()).contains("this deletes the data of member etcd2");
         assertThat(run("wipe", "etcd2", "--yes"))
-                .isEqualTo(new CommandRun(0, "etcd2 has joined again, empty, as a new member\n", ""));
+                .isEqualTo(new CommandRun(0, "etcd2 was wiped and has rejoined as a new member\n", ""));
 
         assertThat(id("etcd2")).isNotEqualTo(before);
         awaitRead("etcd2", "/wipe", "kept");
@@ -177,16 +177,16 @@ class OrdersIT {
     @Test
     void aMemberIsAddedLeadsAndIsRemovedWithItsData() throws Exception {
         awaitWritten("etcd1", "/add", "1");
-        assertThat(run("add").out()).startsWith("etcd4 serves at http://127.0.0.1:");
+        assertThat(run("add").out()).startsWith("etcd4 is ready at http://127.0.0.1:");
         awaitRead("etcd4", "/add", "1");
         assertThat(run("ps").out()).containsPattern("etcd4 .*Up");
         assertThat(run("eject", "etcd4").out()).contains("--initial-cluster-state existing");
-        assertThat(run("add", "--name", "ETCD4").err()).contains("there is a member ETCD4 already");
+        assertThat(run("add", "--name", "ETCD4").err()).contains("member ETCD4 already exists");
         assertThat(run("lead", "etcd4").status()).isZero();
         awaitWritten("etcd4", "/add", "2");
 
         assertThat(run("remove", "-y", "etcd4"))
-                .isEqualTo(new CommandRun(0, "etcd4 is removed, its data is deleted\n", ""));
+                .isEqualTo(new CommandRun(0, "etcd4 was removed and its data deleted\n", ""));
 
         awaitRead("etcd1", "/add", "2");
         assertThat(names()).containsExactly("etcd1", "etcd2", "etcd3");
@@ -206,8 +206,7 @@ class OrdersIT {
         CommandRun refused = run("remove", "-y", "etcd3");
 
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err())
-                .isEqualTo("e3fx: not now, for the others would be no healthy majority: 1 of 2 serve\n");
+        assertThat(refused.err()).isEqualTo("e3fx: the remaining members would have no quorum: 1 of 2 ready\n");
         assertThat(names()).contains("etcd3");
     }
 

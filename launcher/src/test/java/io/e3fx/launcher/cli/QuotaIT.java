@@ -54,7 +54,7 @@ class QuotaIT {
         assertThat(run(0, "ps")).contains("alarm NOSPACE", "alarm disarm");
         assertThat(run(1, "doctor")).contains("alarm NOSPACE", "alarm disarm");
         assertThat(run(0, "logs")).contains("alarm raised alarm=NOSPACE", "alarm disarm");
-        assertThat(run(0, "up", "--detach", "--memory", "256m")).contains("running members keep theirs");
+        assertThat(run(0, "up", "--detach", "--memory", "256m")).contains("running members keep their current heap");
 
         run(0, "down");
         assertThat(run(0, "up", "--detach")).contains("-Xmx256m", "alarm NOSPACE");

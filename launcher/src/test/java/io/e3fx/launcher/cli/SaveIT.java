@@ -61,13 +61,13 @@ class SaveIT {
         assertThat(now).contains("dHdv");
         assertThat(past).contains("b25l");
 
-        assertThat(run("save", running.toString()).out()).startsWith("default: saved in ");
+        assertThat(run("save", running.toString()).out()).startsWith("default: saved to ");
         assertThat(run("down").status()).isZero();
-        assertThat(run("save", stopped.toString()).out()).startsWith("default: saved in ");
+        assertThat(run("save", stopped.toString()).out()).startsWith("default: saved to ");
         assertThat(Files.size(running)).isPositive();
 
         KnownCluster copy = found("copy", "--from", stopped.toString());
-        assertThat(run("add", "-c", "copy").out()).startsWith("etcd4 serves at ");
+        assertThat(run("add", "-c", "copy").out()).startsWith("etcd4 is ready at ");
         assertThat(run("down", "copy").status()).isZero();
         assertThat(copy.folder().resolve("initial.snap")).doesNotExist();
         Files.delete(stopped);

@@ -31,18 +31,18 @@ class SavedFileTest {
     void whatIsNoWholeFileOfThisVersionFoundsNothing() throws Exception {
         byte[] whole = saved(3);
 
-        assertRefused("there is no file " + file);
+        assertRefused("no such file: " + file);
         Files.writeString(file, "");
-        assertRefused(file + " is no file of 'e3fx save'");
+        assertRefused(file + " was not written by 'e3fx save'");
         Files.writeString(file, "some other text, longer than a digest is, which is 32 bytes");
-        assertRefused(file + " is no file of 'e3fx save'");
+        assertRefused(file + " was not written by 'e3fx save'");
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-        assertRefused(file + " is damaged");
+        assertRefused(file + " is corrupt");
         Files.write(file, Arrays.copyOf(whole, 12));
-        assertRefused(file + " is damaged");
+        assertRefused(file + " is corrupt");
         whole[15] ^= 1;
         Files.write(file, whole);
-        assertRefused(file + " is damaged");
+        assertRefused(file + " is corrupt");
         Files.write(file, saved(4));
         assertRefused(file + " was saved by a newer version of e3fx");
     }
@@ -60,7 +60,7 @@ class SavedFileTest {
 
         CommandRun ran = CommandRun.of(home, "up", "demo", "--from", file.toString());
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).startsWith("e3fx: this cluster exists: ");
+        assertThat(ran.err()).startsWith("e3fx: this cluster already exists: ");
 
         Files.writeString(file, "damaged");
         ran = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", file.toString());
@@ -69,7 +69,8 @@ class SavedFileTest {
         Path inside = data.resolveSibling("saved");
         Files.write(inside, saved(2));
         ran = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", inside.toString());
-        assertThat(ran.err()).isEqualTo("e3fx: " + inside + " is in the folder of this very cluster: move it\n");
+        assertThat(ran.err())
+                .isEqualTo("e3fx: " + inside + " is inside this cluster's directory: move it elsewhere first\n");
         assertThat(data).exists();
         assertThat(inside).exists();
     }
@@ -84,9 +85,8 @@ class SavedFileTest {
                 .isEqualTo(new CommandRun(
                         1,
                         "",
-                        "e3fx: this deletes what is in "
-                                + file
-                                + ": say --yes, since there is no terminal to ask on\n"));
+                        "e3fx: this deletes the contents of " + file
+                                + ": pass --yes to confirm, because there is no terminal for a prompt\n"));
         assertThat(CommandRun.onTerminal(home, "n\n", "save", file.toString(), "demo")
                         .err())
                 .contains("nothing was deleted");
@@ -95,7 +95,8 @@ class SavedFileTest {
         for (Path place : new Path[] {home, home.resolve("nosuch").resolve("saved")}) {
             assertThat(CommandRun.of(home, "save", "--yes", place.toString(), "demo")
                             .err())
-                    .isEqualTo("e3fx: " + place + " is no place for a file: name another\n");
+                    .isEqualTo("e3fx: " + place
+                            + " is not a regular file, or its directory does not exist: specify another path\n");
         }
     }
 

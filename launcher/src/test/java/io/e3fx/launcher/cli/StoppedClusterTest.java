@@ -66,20 +66,20 @@ class StoppedClusterTest {
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.out()).isEmpty();
         assertThat(ran.err())
-                .isEqualTo("e3fx ps: two clusters are named, 'demo' and 'other': name one\nTry: e3fx ps --help\n");
+                .isEqualTo(
+                        "e3fx ps: conflicting cluster names 'demo' and 'other': specify only one\nTry: e3fx ps --help\n");
         assertThat(run("ps", "demo", "--cluster", "demo").status()).isZero();
     }
 
     @Test
     void aClusterThatIsNotThereIsALineWithTheNearest() {
         assertThat(run("ps", "dmo"))
-                .isEqualTo(new CommandRun(1, "", "e3fx: there is no cluster 'dmo': did you mean 'demo'?\n"));
+                .isEqualTo(new CommandRun(1, "", "e3fx: cluster 'dmo' does not exist: did you mean 'demo'?\n"));
         assertThat(run("down", "elsewhere").err())
-                .isEqualTo(
-                        "e3fx: there is no cluster 'elsewhere': start it with 'e3fx up elsewhere'; 'e3fx ls' lists all"
-                                + " there are\n");
+                .isEqualTo("e3fx: cluster 'elsewhere' does not exist: start it with 'e3fx up elsewhere'; 'e3fx"
+                        + " ls' lists all clusters\n");
         assertThat(CommandRun.of(home.resolve("empty"), "status").err())
-                .isEqualTo("e3fx: there is no cluster 'default': start it with 'e3fx up'\n");
+                .isEqualTo("e3fx: cluster 'default' does not exist: start it with 'e3fx up'\n");
     }
 
     @ParameterizedTest
@@ -89,13 +89,13 @@ class StoppedClusterTest {
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err())
-                .startsWith("e3fx: '../demo' is no name for a cluster: ")
+                .startsWith("e3fx: invalid cluster name '../demo': ")
                 .hasLineCount(1);
     }
 
     @Test
     void whatNeedsARunningClusterEndsWith3() {
-        String line = "e3fx: the cluster 'demo' does not run: start it with 'e3fx up demo'\n";
+        String line = "e3fx: cluster 'demo' is not running: start it with 'e3fx up demo'\n";
 
         assertThat(run("down", "demo")).isEqualTo(new CommandRun(3, "", line));
         assertThat(run("env", "demo")).isEqualTo(new CommandRun(3, "", line));
@@ -106,24 +106,27 @@ class StoppedClusterTest {
         assertThat(run("status", "demo").status()).isEqualTo(3);
         assertThat(run("status", "demo").out())
                 .startsWith("Cluster demo: stopped\n")
-                .contains("Kept by     nobody", folder.toString());
+                .contains("Owner       none", folder.toString());
     }
 
     @Test
     void timesThatMakeNoSenseAreRefused() {
         assertThat(run("isolate", "-c", "demo", "etcd1", "--for", "soon").err())
-                .startsWith("e3fx isolate: Invalid value for option '--for': 'soon' is no time: write it as 200ms,");
+                .startsWith(
+                        "e3fx isolate: Invalid value for option '--for': invalid duration 'soon': use a form such as 200ms,");
         assertThat(run("isolate", "-c", "demo", "etcd1", "--for", "61m"))
-                .isEqualTo(new CommandRun(2, "", "e3fx isolate: --for is 1ms to 1h\nTry: e3fx isolate --help\n"));
-        assertThat(run("slow", "-c", "demo", "etcd1", "--by", "0s").err()).startsWith("e3fx slow: --by is 1ms to 1m\n");
+                .isEqualTo(new CommandRun(
+                        2, "", "e3fx isolate: --for must be between 1ms and 1h\nTry: e3fx isolate --help\n"));
+        assertThat(run("slow", "-c", "demo", "etcd1", "--by", "0s").err())
+                .startsWith("e3fx slow: --by must be between 1ms and 1m\n");
     }
 
     @Test
     void anUnknownMemberIsALineWithTheNearest() {
         assertThat(run("start", "-c", "demo", "etdc2"))
-                .isEqualTo(new CommandRun(1, "", "e3fx: there is no member 'etdc2': did you mean 'etcd2'?\n"));
+                .isEqualTo(new CommandRun(1, "", "e3fx: unknown member 'etdc2': did you mean 'etcd2'?\n"));
         assertThat(run("logs", "-c", "demo", "leader").err())
-                .isEqualTo("e3fx: there is no member 'leader': there are etcd1, etcd2, etcd3\n");
+                .isEqualTo("e3fx: unknown member 'leader': the members are etcd1, etcd2, etcd3\n");
         assertThat(run("eject", "-c", "demo", "etcd4").status()).isEqualTo(1);
     }
 
@@ -140,7 +143,7 @@ class StoppedClusterTest {
                 .hasLineCount(1);
         assertThat(CommandRun.of(home.resolve("empty"), "ls", "--json").out()).isEqualTo("[]\n");
         assertThat(CommandRun.of(home.resolve("empty"), "ls").out())
-                .isEqualTo("There is no cluster yet: 'e3fx up' starts one.\n");
+                .isEqualTo("No clusters yet. Start one with 'e3fx up'.\n");
     }
 
     @Test
@@ -166,11 +169,11 @@ class StoppedClusterTest {
             assertThat(run(command, "demo").status()).as(command).isEqualTo(1);
             assertThat(run(command, "demo").err())
                     .as(command)
-                    .contains("is damaged")
+                    .contains("is corrupt")
                     .hasLineCount(1);
         }
         assertThat(run("reset", "demo", "--yes").status()).isZero();
-        assertThat(run("ps", "demo").err()).contains("there is no cluster 'demo'");
+        assertThat(run("ps", "demo").err()).contains("cluster 'demo' does not exist");
     }
 
     @Test
@@ -184,7 +187,7 @@ class StoppedClusterTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).containsPattern("demo +stopped").containsPattern("mended +damaged");
-        assertThat(run("ps", "mended").err()).contains("is damaged").hasLineCount(1);
+        assertThat(run("ps", "mended").err()).contains("is corrupt").hasLineCount(1);
     }
 
     @Test
@@ -239,15 +242,16 @@ class StoppedClusterTest {
         CommandRun refused = run("reset", "demo");
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err())
-                .startsWith("e3fx: this deletes the data of the cluster 'demo' (")
-                .endsWith("): say --yes, since there is no terminal to ask on\n");
-        assertThat(CommandRun.onTerminal(home, "n\n", "reset", "demo").err()).isEqualTo("e3fx: nothing was deleted\n");
+                .startsWith("e3fx: this deletes the data of cluster 'demo' (")
+                .endsWith("): pass --yes to confirm, because there is no terminal for a prompt\n");
+        assertThat(CommandRun.onTerminal(home, "n\n", "reset", "demo").err())
+                .isEqualTo("e3fx: cancelled, nothing was deleted\n");
         assertThat(data).exists();
 
         String before = run("ps", "demo").out();
         CommandRun done = CommandRun.onTerminal(home, "yes\n", "reset", "demo");
         assertThat(done.status()).isZero();
-        assertThat(done.out()).contains("Delete the data of the cluster 'demo'", "? [y/N] ");
+        assertThat(done.out()).contains("Delete the data of cluster 'demo'", "? [y/N] ");
         assertThat(data).doesNotExist();
         assertThat(run("ps", "demo").out()).isEqualTo(before);
 
@@ -259,11 +263,11 @@ class StoppedClusterTest {
     void upRefusesWhatItCannotFound() throws Exception {
         assertThat(run("up", "-m", "4"))
                 .isEqualTo(new CommandRun(
-                        2, "", "e3fx up: a cluster has 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
-        assertThat(run("up", "-p", "80").err()).contains("the base port of 3 members is 1024 to ");
-        assertThat(run("up", "demo", "-m", "5").err()).contains("has 3 members");
-        assertThat(run("up", "demo", "--base-port", "4001").err()).contains("has other ports, which stay");
-        assertThat(run("up", "demo", "--fresh").err()).contains("say --yes");
+                        2, "", "e3fx up: a cluster must have 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
+        assertThat(run("up", "-p", "80").err()).contains("the base port for 3 members must be between 1024 and ");
+        assertThat(run("up", "demo", "-m", "5").err()).contains("already exists with 3 members");
+        assertThat(run("up", "demo", "--base-port", "4001").err()).contains("already exists with different ports");
+        assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
         // The line of the founding holds also where 'add' or 'remove' has left an even number.
@@ -274,12 +278,14 @@ class StoppedClusterTest {
                 "{\"format\":1,\"basePort\":4001,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
                         + "{\"name\":\"etcd2\",\"clientPort\":4051,\"peerPort\":4052}]}");
         assertThat(run("up", "even", "-m", "1", "-p", "4001").err()).contains("has 2 members");
-        assertThat(run("up", "even", "-p", "4051").err()).contains("has other ports, which stay");
+        assertThat(run("up", "even", "-p", "4051").err()).contains("already exists with different ports");
 
         Path file = Files.writeString(home.resolve("file"), "");
         CommandRun ran = CommandRun.of(file, "up");
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).startsWith("e3fx: cannot use the folder " + file).hasLineCount(1);
+        assertThat(ran.err())
+                .startsWith("e3fx: cannot use the directory " + file)
+                .hasLineCount(1);
     }
 
     @Test
@@ -307,7 +313,7 @@ class StoppedClusterTest {
             CommandRun ran = run("eject", "-c", "demo");
             assertThat(ran.status()).isZero();
             assertThat(ran.err())
-                    .startsWith("e3fx: this names the jars in " + build.resolve("gone"))
+                    .startsWith("e3fx: the output refers to the jars in " + build.resolve("gone"))
                     .hasLineCount(1);
         } finally {
             System.clearProperty(EjectCommand.BUILD_FOLDER);

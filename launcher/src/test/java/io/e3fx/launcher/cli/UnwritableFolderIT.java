@@ -42,7 +42,7 @@ class UnwritableFolderIT {
 
         assertThat(ran.status()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out())
-                .startsWith("e3fx: cannot use the folder " + folder("default"))
+                .startsWith("e3fx: cannot use the directory " + folder("default"))
                 .contains("No space left on device", "free disk space")
                 .hasLineCount(1);
     }
@@ -68,7 +68,7 @@ class UnwritableFolderIT {
 
         assertThat(ran.status()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out())
-                .startsWith("e3fx: cannot use the folder " + folder("default"))
+                .startsWith("e3fx: cannot use the directory " + folder("default"))
                 .contains("Read-only file system")
                 .hasLineCount(1);
     }

@@ -39,7 +39,7 @@ class UpIT {
     private static final Duration ORPHANS_END = Duration.ofSeconds(5);
     private static final String SERVING = "Ctrl+C stops all members";
     private static final String CLOCK = "\\d\\d:\\d\\d:\\d\\d  ";
-    private static final Pattern STARTED = Pattern.compile("etcd\\d: started, process (\\d+)");
+    private static final Pattern STARTED = Pattern.compile("etcd\\d: started, PID (\\d+)");
     private static final Pattern FOLLOWER = Pattern.compile("(etcd\\d) .*running, follower");
     private static final Pattern CURL = Pattern.compile("  curl -L (http://127\\.0\\.0\\.1:\\d+)(/\\S+)");
 
@@ -82,7 +82,7 @@ class UpIT {
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(up.exitValue()).isZero();
         assertThat(members).noneMatch(ProcessHandle::isAlive);
-        assertThat(Files.readString(output)).contains("Stopped. The data stays for the next 'up'.");
+        assertThat(Files.readString(output)).contains("Stopped. The data is kept for the next 'up'.");
     }
 
     @Test
@@ -94,7 +94,7 @@ class UpIT {
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(up.exitValue()).isZero();
         assertThat(Files.readString(output))
-                .endsWith("Stopped. The data stays for the next 'up'.\n")
+                .endsWith("Stopped. The data is kept for the next 'up'.\n")
                 .doesNotContain("Stopping the members");
     }
 
@@ -126,7 +126,8 @@ class UpIT {
         assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isEqualTo(1);
         assertThat(new String(second.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8))
-                .startsWith("e3fx: this cluster runs already (process " + up.pid() + "): use it at http://127.0.0.1:")
+                .startsWith(
+                        "e3fx: this cluster is already running (process " + up.pid() + "): use it at http://127.0.0.1:")
                 .hasLineCount(1);
     }
 
@@ -145,13 +146,13 @@ class UpIT {
         process(victim).destroyForcibly();
         awaitLine(victim + " was killed");
         assertThat(CommandRun.of(home, "lead", next).status()).isZero();
-        awaitLine(next + " leads");
+        awaitLine(next + " is the leader");
 
         List<String> said = Files.readAllLines(output);
         assertThat(said.subList(linesBefore, said.size()))
                 .satisfiesExactly(
                         line -> assertThat(line).matches(CLOCK + victim + " was killed"),
-                        line -> assertThat(line).matches(CLOCK + next + " leads"));
+                        line -> assertThat(line).matches(CLOCK + next + " is the leader"));
     }
 
     @ParameterizedTest
@@ -160,7 +161,7 @@ class UpIT {
         assumeThat(isIgnored(signal))
                 .as("who runs the tests has " + signal + " ignored")
                 .isFalse();
-        awaitLine(": started, process");
+        awaitLine(": started, PID");
 
         assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(up.pid()))
                         .start()
@@ -172,7 +173,7 @@ class UpIT {
         assertThat(up.exitValue()).as(said).isEqualTo(status);
         assertThat(members()).isEmpty();
         assertThat(said)
-                .endsWith("Stopped. The data stays for the next 'up'.\n")
+                .endsWith("Stopped. The data is kept for the next 'up'.\n")
                 .doesNotContain("e3fx: ");
     }
 
@@ -236,7 +237,7 @@ class UpIT {
     }
 
     private ProcessHandle process(String member) throws Exception {
-        Matcher started = Pattern.compile(member + ": started, process (\\d+)").matcher(Files.readString(output));
+        Matcher started = Pattern.compile(member + ": started, PID (\\d+)").matcher(Files.readString(output));
         assertThat(started.find()).isTrue();
         return ProcessHandle.of(Long.parseLong(started.group(1))).orElseThrow();
     }

@@ -325,7 +325,7 @@ class JetcdIT {
                 return member;
             }
         }
-        throw new AssertionError("nobody leads");
+        throw new AssertionError("there is no leader");
     }
 
     private static List<MemberLayout> members() {

@@ -98,7 +98,7 @@ class ClusterFilesTest {
 
         assertThatThrownBy(files::record)
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining(folder.resolve("cluster.json") + " is damaged");
+                .hasMessageContaining(folder.resolve("cluster.json") + " is corrupt");
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class ClusterFilesTest {
         Files.delete(folder.resolve("cluster.json.copy"));
         assertThatThrownBy(() -> new KnownCluster(folder).look())
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining(" is damaged");
+                .hasMessageContaining(" is corrupt");
     }
 
     @Test
@@ -221,9 +221,9 @@ class ClusterFilesTest {
         ClusterInUseException inUse = files.inUse();
 
         assertThat(inUse)
-                .hasMessage("this cluster runs already (process "
+                .hasMessage("this cluster is already running (process "
                         + ProcessHandle.current().pid()
-                        + "): use it at http://127.0.0.1:2379,http://127.0.0.1:22379, or stop it there");
+                        + "): use it at http://127.0.0.1:2379,http://127.0.0.1:22379, or stop it from that process");
         assertThat(inUse.endpoints()).hasToString("[http://127.0.0.1:2379, http://127.0.0.1:22379]");
     }
 

@@ -117,7 +117,7 @@ class ClusterOpeningTest {
             assertThatThrownBy(second::get)
                     .cause()
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageContaining(clusters + " and does not come to an end: try again");
+                    .hasMessageContaining("creating or deleting a cluster in " + clusters + ": try again");
         }
         ClustersLock.take(clusters).close();
     }
@@ -157,11 +157,9 @@ class ClusterOpeningTest {
                         .isInstanceOfSatisfying(
                                 NodeStatus.Failed.class,
                                 failed -> assertThat(failed.sentence("etcd2"))
-                                        .isEqualTo("etcd2 could not be started: port "
-                                                + port
-                                                + ", its peer port, is used by the cluster 'twin', which"
-                                                + " has it too, and a member cannot change it: stop that"
-                                                + " cluster with 'e3fx down twin'"));
+                                        .isEqualTo("etcd2 could not be started: peer port " + port
+                                                + " is also assigned to cluster 'twin', which is using it, and a member cannot change"
+                                                + " its peer port: stop that cluster with 'e3fx down twin'"));
                 assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.PATIENCE))
                         .isInstanceOf(ClusterException.class)
                         .message()

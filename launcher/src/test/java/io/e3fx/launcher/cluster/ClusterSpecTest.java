@@ -45,7 +45,7 @@ class ClusterSpecTest {
     void aClusterHasAnOddNumberOfMembersUpToSeven(int members) {
         assertThatThrownBy(() -> members(members))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a cluster has 1, 3, 5 or 7 members, not " + members);
+                .hasMessage("a cluster must have 1, 3, 5 or 7 members, not " + members);
     }
 
     @Test
@@ -66,13 +66,14 @@ class ClusterSpecTest {
                         .getValue())
                 .isEqualTo(new MemberPorts(65_534, 65_535));
         assertThatThrownBy(() -> ClusterSpec.of(7, 65_475))
-                .hasMessage("the base port of 7 members is 1024 to 65474, not 65475");
+                .hasMessage("the base port for 7 members must be between 1024 and 65474, not 65475");
         assertThatThrownBy(() -> ClusterSpec.of(1, 1023))
-                .hasMessage("the base port of 1 members is 1024 to 65534, not 1023");
-        assertThatThrownBy(() -> basePort(65_535)).hasMessage("the base port of 3 members is 1024 to 65514, not 65535");
+                .hasMessage("the base port for 1 members must be between 1024 and 65534, not 1023");
+        assertThatThrownBy(() -> basePort(65_535))
+                .hasMessage("the base port for 3 members must be between 1024 and 65514, not 65535");
         assertThatThrownBy(() -> basePort(65_534).founding(Optional.empty()))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("the base port of 3 members is 1024 to 65514, not 65534");
+                .hasMessage("the base port for 3 members must be between 1024 and 65514, not 65534");
     }
 
     @Test

@@ -63,7 +63,7 @@ class DetachedClusterTest {
     @Test
     void whereAllHaveDiedDownTakesTheMarkAwayAndSaysSo() throws Exception {
         assertThat(cluster.give(new Order.Down(), runtime))
-                .isEqualTo("no member ran any more; it is stopped for good, and the data stays");
+                .isEqualTo("no members were running; the cluster is now marked as stopped, and its data is kept");
 
         assertThat(files.isMarkedToStay()).isFalse();
         assertThatThrownBy(() -> cluster.give(new Order.Down(), runtime)).isInstanceOf(NotRunningException.class);
@@ -89,7 +89,7 @@ class DetachedClusterTest {
             files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
 
             assertThatThrownBy(() -> cluster.give(new Order.Start(List.of("etcd2")), runtime))
-                    .hasMessageContaining("etcd2 could not be started: port " + taken.peerPort());
+                    .hasMessageContaining("etcd2 could not be started: peer port " + taken.peerPort());
             assertThat(cluster.give(new Order.Down(), runtime)).isEqualTo(OrderHandler.ALL_STOPPED);
             assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
             assertThat(cluster.look().layout().member("etcd2").ports()).isEqualTo(taken);

@@ -19,9 +19,9 @@ class DiskSpaceWaitTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "this member ends: its log failed: No space left on device",
-                "this member ends: its log failed: Disk quota exceeded",
-                "this member ends: its log failed: There is not enough space on the disk"
+                "this member is exiting: its log failed: No space left on device",
+                "this member is exiting: its log failed: Disk quota exceeded",
+                "this member is exiting: its log failed: There is not enough space on the disk"
             })
     void whoSaysThatTheDiskIsFullWaitsForSpace(String lastWords) {
         assertThat(waiting.note(died("etcd2", 1, lastWords), FREE, 0)).isTrue();

@@ -71,7 +71,7 @@ class KeptRunningIT {
             assertThat(cluster.status("etcd2")).isInstanceOf(NodeStatus.Failed.class);
             client.set("/kept", "by two");
             assertThat(cluster.carryOut(new Order.Start(List.of("etcd2"))))
-                    .startsWith("etcd2 serves at http://127.0.0.1:");
+                    .startsWith("etcd2 is ready at http://127.0.0.1:");
         }
     }
 
@@ -79,13 +79,14 @@ class KeptRunningIT {
     void anotherProcessOfTheUserGivesOrdersToTheOwner() throws Exception {
         OwnerLink link = OwnerLink.find(new ClusterFiles(folder)).orElseThrow();
 
-        assertThat(link.give(new Order.Kill("etcd3"))).contains("etcd3 is killed");
+        assertThat(link.give(new Order.Kill("etcd3"))).contains("etcd3 was killed");
         assertThat(cluster.status("etcd3")).isInstanceOf(NodeStatus.Failed.class);
         assertThat(link.give(new Order.Start(List.of("etcd3"))))
-                .contains("etcd3 serves at " + cluster.layout().member("etcd3").endpoint());
+                .contains(
+                        "etcd3 is ready at " + cluster.layout().member("etcd3").endpoint());
         assertThatThrownBy(() -> link.give(new Order.Start(List.of("etcd9"))))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("no member etcd9: there are etcd1, etcd2, etcd3");
+                .hasMessage("unknown member etcd9: the members are etcd1, etcd2, etcd3");
         for (String name : List.of("etcd1", "etcd2", "etcd3")) {
             assertThat(link.give(new Order.Stop(name))).contains(name + " is stopped");
         }
@@ -93,10 +94,10 @@ class KeptRunningIT {
         assertThat(link.give(new Order.Start(List.of("etcd1", "etcd2", "etcd3")))
                         .orElseThrow())
                 .startsWith(
-                        "etcd1 serves at " + cluster.layout().member("etcd1").endpoint() + ", ")
-                .endsWith(
-                        ", etcd3 serves at " + cluster.layout().member("etcd3").endpoint());
-        assertThat(link.give(new Order.Down())).contains("all members are stopped; the data stays");
+                        "etcd1 is ready at " + cluster.layout().member("etcd1").endpoint() + ", ")
+                .endsWith(", etcd3 is ready at "
+                        + cluster.layout().member("etcd3").endpoint());
+        assertThat(link.give(new Order.Down())).contains("all members are stopped; the data is kept");
         cluster.awaitDown();
         assertThat(statuses()).containsOnly(new NodeStatus.Stopped());
     }

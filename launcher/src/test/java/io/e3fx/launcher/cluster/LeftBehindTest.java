@@ -117,7 +117,7 @@ class LeftBehindTest {
         Queue<ClusterEvent> first = new ConcurrentLinkedQueue<>();
         assertThatThrownBy(() -> LocalCluster.open(folder, nothing(), first::add))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("cannot use the folder");
+                .hasMessageContaining("cannot use the directory");
         KnownCluster.delete(folder.resolve("orders"));
         Queue<ClusterEvent> second = new ConcurrentLinkedQueue<>();
 

@@ -179,14 +179,14 @@ class LocalClusterIT {
                 .isInstanceOfSatisfying(
                         NodeStatus.Failed.class,
                         failed -> assertThat(failed.explain(cluster.layout().member("etcd3")))
-                                .startsWith("etcd3 ended with status 1: ")
+                                .startsWith("etcd3 exited with status 1: ")
                                 .endsWith("(log: " + folder.resolve("etcd3.log") + ")")
                                 .hasLineCount(1));
         try (V2Client client = client(cluster.layout().members().getFirst())) {
             client.set("/with/two", "yes");
         }
 
-        assertThat(cluster.carryOut(new Order.Wipe("etcd3"))).startsWith("etcd3 has joined again");
+        assertThat(cluster.carryOut(new Order.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
 
         try (V2Client client = client(cluster.layout().member("etcd3"))) {
             awaitValue(client, "/with/two", "yes");
@@ -223,14 +223,14 @@ class LocalClusterIT {
             startAll();
 
             assertThat(cluster.quorum().sentence())
-                    .isEqualTo("1 of 3 members run; without a majority nothing can be read or written");
+                    .isEqualTo("1 of 3 members running; without a quorum, reads and writes fail");
             assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Starting.class);
             assertThat(cluster.carryOut(new Order.Start(List.of("etcd1"))))
-                    .isEqualTo("etcd1 runs; " + cluster.quorum().sentence());
+                    .isEqualTo("etcd1 is running; " + cluster.quorum().sentence());
         }
 
         assertThat(cluster.carryOut(new Order.Start(List.of("etcd2", "etcd3"))))
-                .contains("etcd2 serves at ", "etcd3 serves at ");
+                .contains("etcd2 is ready at ", "etcd3 is ready at ");
     }
 
     private void startAll() throws Exception {

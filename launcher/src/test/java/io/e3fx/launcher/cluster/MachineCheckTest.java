@@ -44,9 +44,7 @@ class MachineCheckTest {
                 .containsOnly(Verdict.WARN);
         assertThat(ports(ALL_BUSY).getFirst())
                 .isEqualTo(MachineFinding.warn(
-                        "port 2379",
-                        "held by nginx (process 7)",
-                        "Nothing needs to be done: etcd1 takes another one."));
+                        "port 2379", "in use by nginx (process 7)", "No action needed: etcd1 will use another port."));
     }
 
     @Test
@@ -72,8 +70,7 @@ class MachineCheckTest {
         assertThat(MachineCheck.disk(Duration.ofMillis(19)).verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.disk(Duration.ofMillis(20)).verdict()).isEqualTo(Verdict.WARN);
         assertThat(MachineCheck.disk(Duration.ofMillis(200)).verdict()).isEqualTo(Verdict.FAIL);
-        assertThat(MachineCheck.disk(Duration.ofMillis(1)).what())
-                .isEqualTo("a small write is on the disk after 1.0 ms");
+        assertThat(MachineCheck.disk(Duration.ofMillis(1)).what()).isEqualTo("a small write with fsync takes 1.0 ms");
         assertThat(MachineCheck.space(1L << 30).verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.space((1L << 30) - 1).verdict()).isEqualTo(Verdict.WARN);
         assertThat(MachineCheck.space((128L << 20) - 1).verdict()).isEqualTo(Verdict.FAIL);

@@ -95,10 +95,10 @@ class MemberChangesIT {
                 () -> events.stream()
                         .anyMatch(event -> event instanceof ClusterEvent.ChangeUnfinished(var who, var problem)
                                 && who.equals("etcd4")
-                                && problem.endsWith("try 'start etcd4', or give it up with 'remove etcd4'")));
+                                && problem.endsWith("try 'start etcd4', or abandon the change with 'remove etcd4'")));
         assertThatThrownBy(() -> cluster.changes().add(Optional.empty()))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("a change of etcd4 is not finished: first use 'start etcd4' or 'remove etcd4'");
+                .hasMessage("a membership change for etcd4 is incomplete: run 'start etcd4' or 'remove etcd4' first");
 
         cluster.changes().remove("etcd4");
 

@@ -61,7 +61,7 @@ final class NodeCacheIT {
 
         assertThatThrownBy(() -> NodeCache.make(broken, scratch, (_, _) -> {}))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageStartingWith("the nodes' cache was not made: ");
+                .hasMessageStartingWith("cannot create the AOT cache for members: ");
         assertThat(folder).isDirectoryNotContaining("glob:**.aot");
     }
 

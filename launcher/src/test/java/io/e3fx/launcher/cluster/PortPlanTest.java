@@ -59,7 +59,7 @@ class PortPlanTest {
     void whenEveryCandidateIsBusyItSaysSo() {
         assertThatThrownBy(() -> PortPlan.founding(usual(), OtherClusterPorts.NONE, _ -> false))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("no free port for etcd1 from 1379 to 2729: stop a program that uses one");
+                .hasMessage("no free port for etcd1 between 1379 and 2729: stop a program that uses one of them");
     }
 
     @Test
@@ -172,7 +172,7 @@ class PortPlanTest {
                 IntStream.rangeClosed(1, 65_535).boxed().collect(Collectors.toMap(port -> port, _ -> "c")));
         assertThatThrownBy(() -> PortPlan.founding(usual(), full, busy()))
                 .hasMessageEndingWith(
-                        ": stop a program that uses one, or forget a cluster with 'e3fx reset NAME --forget'");
+                        ": stop a program that uses one of them, or delete a cluster with 'e3fx reset NAME --forget'");
     }
 
     @Test

@@ -37,6 +37,6 @@ class TimeSpanTest {
     void whatIsNoTimeIsRefused(String text) {
         assertThatThrownBy(() -> TimeSpan.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("'" + text + "' is no time: write it as 200ms, 60s, 5m, 1h or 1m30s");
+                .hasMessage("invalid duration '" + text + "': use a form such as 200ms, 60s, 5m, 1h or 1m30s");
     }
 }

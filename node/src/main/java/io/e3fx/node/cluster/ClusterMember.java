@@ -43,7 +43,7 @@ public record ClusterMember(
             throw new IllegalArgumentException("no valid URLs given");
         }
         if (capacityBytes < 0) {
-            throw new IllegalArgumentException("not a capacity: " + capacityBytes);
+            throw new IllegalArgumentException("invalid capacity: " + capacityBytes);
         }
         peerUrls = peerUrls.stream().sorted().toList();
         clientUrls = clientUrls.stream().sorted().toList();

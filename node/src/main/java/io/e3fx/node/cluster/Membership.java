@@ -29,10 +29,10 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     public Membership {
         byId.forEach((id, member) -> {
             if (!id.equals(member.id())) {
-                throw new IllegalArgumentException("member " + member.id() + " stands under the ID " + id);
+                throw new IllegalArgumentException("member " + member.id() + " is stored under the wrong ID " + id);
             }
             if (removed.contains(id)) {
-                throw new IllegalArgumentException("member " + id + " is removed and can't be present");
+                throw new IllegalArgumentException("member " + id + " is listed as both removed and present");
             }
         });
     }
@@ -55,7 +55,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
                 .distinct()
                 .count();
         if (urls != different) {
-            throw new IllegalArgumentException("two members can't have the same peer URL: " + peerUrlsByName);
+            throw new IllegalArgumentException("two members cannot have the same peer URL: " + peerUrlsByName);
         }
         PSortedMap<MemberId, ClusterMember> members = TreePMap.empty();
         for (var founder : peerUrlsByName.entrySet()) {

@@ -28,32 +28,33 @@ final class ClientFlags {
             "grpc-keepalive-interval",
             FlagTypes.DURATION,
             "2h",
-            new Used(Group.V3, "A gRPC client that is silent for this time is pinged; at least 1s, never when 0."));
+            new Used(Group.V3, "Idle time after which a gRPC client is pinged; at least 1s, or 0 to disable pings."));
     private static final Flag<String> KEEPALIVE_TIMEOUT = new Flag<>(
             "grpc-keepalive-timeout",
             FlagTypes.DURATION,
             "20s",
-            new Used(
-                    Group.V3, "The connection is closed if that ping gets no response in this time; no pings when 0."));
+            new Used(Group.V3, "Time to wait for a ping response before closing the connection; 0 disables pings."));
     private static final Flag<String> KEEPALIVE_MIN_TIME = new Flag<>(
             "grpc-keepalive-min-time",
             FlagTypes.DURATION,
             "0",
             new Used(
                     Group.V3,
-                    "A gRPC client without TLS that keeps pinging more often is disconnected; no limit when 0 (etcd's own default is 5s)."));
+                    "Minimum ping interval for gRPC clients without TLS; faster ones are disconnected."
+                            + " 0: no limit (etcd: 5s)."));
     private static final Flag<Optional<Jwt>> AUTH_TOKEN = new Flag<>(
             "auth-token",
             FlagTypes.lenient(ClientFlags::jwt),
             "simple",
             new Used(
                     Group.SECURITY,
-                    "v3 tokens: 'simple', or 'jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE,ttl=5m'."));
+                    "Type of v3 auth tokens: 'simple', or"
+                            + " 'jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE,ttl=5m'."));
     private static final Flag<Long> AUTH_TOKEN_TTL = new Flag<>(
             "auth-token-ttl",
             FlagTypes.COUNT,
             "300",
-            new Used(Group.SECURITY, "Seconds after its last use at which a simple token expires."));
+            new Used(Group.SECURITY, "TTL of a simple token in seconds, counted from its last use."));
     private static final Flag<Integer> BCRYPT_COST = new Flag<>(
             "bcrypt-cost",
             FlagTypes.lenient(ClientFlags::bcryptCost),

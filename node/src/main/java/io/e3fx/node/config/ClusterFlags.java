@@ -16,12 +16,12 @@ final class ClusterFlags {
             "max-learners",
             FlagTypes.lenient(FlagTypes.COUNT),
             "1",
-            "The maximum number of learners; the member that is asked to add one enforces it.");
+            "The maximum number of learners; enforced by the member that receives the add request.");
     private static final Flag<Long> EXPERIMENTAL_MAX_LEARNERS = used(
             "experimental-max-learners",
             FlagTypes.COUNT,
             "1",
-            "An old name of --max-learners, which takes precedence.");
+            "Former name of --max-learners, which takes precedence.");
     static final Flag<List<String>> GATES = used(
             "feature-gates",
             FlagTypes.NAMES,
@@ -36,7 +36,8 @@ final class ClusterFlags {
             "experimental-enable-lease-checkpoint-persist",
             FlagTypes.SWITCH,
             "false",
-            "Gate LeaseCheckpointPersist: checkpoints survive a restart. They also do without it, as in etcd 3.6.");
+            "Gate LeaseCheckpointPersist: checkpoints survive a restart. As in etcd 3.6, they do"
+                    + " even without this gate.");
     private static final Flag<Boolean> INITIAL_CHECK = used(
             "experimental-initial-corrupt-check",
             FlagTypes.SWITCH,
@@ -46,7 +47,7 @@ final class ClusterFlags {
             "corrupt-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
             "0s",
-            "Time between the leader's comparisons of all members, which raise CORRUPT; never when 0.");
+            "Interval at which the leader compares all members and raises CORRUPT on a mismatch;" + " 0 disables it.");
     private static final Flag<String> EXPERIMENTAL_CHECK_TIME = used(
             "experimental-corrupt-check-time",
             FlagTypes.DURATION,
@@ -56,12 +57,13 @@ final class ClusterFlags {
             "experimental-compact-hash-check-enabled",
             FlagTypes.lenient(FlagTypes.SWITCH),
             "false",
-            "Gate CompactHashCheck: the leader compares all members after a compaction, which raises CORRUPT.");
+            "Gate CompactHashCheck: the leader compares all members after a compaction and"
+                    + " raises CORRUPT on a mismatch.");
     private static final Flag<String> COMPACT_CHECK_TIME = used(
             "compact-hash-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
             "1m",
-            "Time between the checks of CompactHashCheck.");
+            "Interval between CompactHashCheck runs.");
     private static final Flag<String> EXPERIMENTAL_COMPACT_CHECK_TIME = used(
             "experimental-compact-hash-check-time",
             FlagTypes.lenient(FlagTypes.DURATION),
@@ -132,7 +134,7 @@ final class ClusterFlags {
             } else if (!entry.isEmpty()
                     && !FLAGS_BY_GATE.containsKey(name(entry))
                     && !name(entry).equals(ALL_ALPHA)) {
-                warnings.add("--feature-gates: %s has no effect; this member lacks that feature."
+                warnings.add("--feature-gates: %s has no effect; this member does not have that feature."
                         .formatted(FlagTexts.quote(name(entry))));
             }
         }

@@ -107,7 +107,7 @@ final class ConfigAssembly {
             return Optional.of("use localhost or an IP address");
         }
         if (settings.urls(Flags.LISTEN_CLIENT_URLS).contains(url)) {
-            return Optional.of("--listen-client-urls has it already");
+            return Optional.of("it is already in --listen-client-urls");
         }
 
         return url.scheme().isSecure() && !TlsAssembly.hasClientCertificate(settings)
@@ -142,11 +142,8 @@ final class ConfigAssembly {
         List<NodeUrl> urls = settings.urls(flag);
         for (NodeUrl url : urls) {
             if (url.scheme().isSocket()) {
-                throw ConfigException.invalid("--"
-                        + flag.name()
-                        + " has "
-                        + url
-                        + ", but local sockets are not supported between members, use an http or https URL.");
+                throw ConfigException.invalid("--" + flag.name() + " contains " + url
+                        + ", but Unix sockets are not supported between members; use an http or https URL.");
             }
         }
         return urls;
@@ -190,7 +187,7 @@ final class ConfigAssembly {
             return Path.of(name + ".etcd");
         } catch (InvalidPathException e) {
             throw ConfigException.invalid(
-                    "--data-dir is required: no directory can be called " + FlagTexts.quote(name) + ".");
+                    "--data-dir is required: " + FlagTexts.quote(name) + " is not a valid directory name.");
         }
     }
 

@@ -112,7 +112,7 @@ final class ConfigFile {
         for (var section : SECTIONS.entrySet()) {
             for (var inner : section.getValue().entrySet()) {
                 if (inner.getValue().name().equals(key)) {
-                    throw file.wrong(at, "%s belongs into %s, as %s".formatted(key, section.getKey(), inner.getKey()));
+                    throw file.wrong(at, "%s belongs under %s, as %s".formatted(key, section.getKey(), inner.getKey()));
                 }
             }
         }
@@ -129,7 +129,7 @@ final class ConfigFile {
 
     private void accept(Flag<?> flag, String key, NodeTuple entry) throws ConfigException {
         if (!seen.add(flag)) {
-            throw file.wrong(entry.getKeyNode(), key + " stands there twice");
+            throw file.wrong(entry.getKeyNode(), key + " is specified twice");
         }
         Node value = entry.getValueNode();
         if (isMissing(value)) {
@@ -169,7 +169,8 @@ final class ConfigFile {
         }
         return new LoadedSettings(
                 settings,
-                List.of("%s has no advertise-client-urls: clients are told %s.".formatted(file.path(), advertised)));
+                List.of("%s has no advertise-client-urls: advertising %s to clients."
+                        .formatted(file.path(), advertised)));
     }
 
     private List<NodeTuple> entries(Node node, String what) throws ConfigException {
@@ -183,7 +184,7 @@ final class ConfigFile {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw file.wrong(node, what + " must be one text");
+        throw file.wrong(node, what + " must be a single value");
     }
 
     /** Several texts as a flag has them. */

@@ -74,7 +74,7 @@ final class FlagValues {
         try {
             return flag.type().parse(text);
         } catch (InvalidValueException e) {
-            throw new IllegalStateException("unchecked text of --" + flag.name() + ": " + text, e);
+            throw new IllegalStateException("unvalidated value of --" + flag.name() + ": " + text, e);
         }
     }
 }

@@ -21,37 +21,33 @@ import java.util.stream.Stream;
 final class Flags {
     static final Flag<String> NAME = used("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
     static final Flag<Path> DATA_DIR =
-            used("data-dir", FlagTypes.PATH, "", MEMBER, "Directory of this member's data; NAME.etcd when empty.");
-    static final Flag<Path> WAL_DIR =
-            used("wal-dir", FlagTypes.PATH, "", MEMBER, "Directory of the log; inside the data directory when empty.");
-    static final Flag<Long> SNAPSHOT_COUNT = used(
-            "snapshot-count",
-            FlagTypes.COUNT,
-            "100000",
+            used("data-dir", FlagTypes.PATH, "", MEMBER, "Path to the data directory; NAME.etcd if empty.");
+    static final Flag<Path> WAL_DIR = used(
+            "wal-dir",
+            FlagTypes.PATH,
+            "",
             MEMBER,
-            "A snapshot is taken after so many changes at the latest.");
-    static final Flag<Long> MAX_SNAPSHOTS = used(
-            "max-snapshots", FlagTypes.COUNT, "5", MEMBER, "So many of the newest snapshots are kept; all when 0.");
+            "Path to the Raft log directory; inside the data directory if empty.");
+    static final Flag<Long> SNAPSHOT_COUNT = used(
+            "snapshot-count", FlagTypes.COUNT, "100000", MEMBER, "The maximum number of changes between snapshots.");
+    static final Flag<Long> MAX_SNAPSHOTS =
+            used("max-snapshots", FlagTypes.COUNT, "5", MEMBER, "The number of snapshots to retain; 0 keeps all.");
     static final Flag<Long> HEARTBEAT_INTERVAL =
-            used("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Time between two heartbeats, in milliseconds.");
+            used("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Heartbeat interval in milliseconds.");
     static final Flag<Long> ELECTION_TIMEOUT = used(
             "election-timeout",
             FlagTypes.COUNT,
             "1000",
             MEMBER,
-            "Time without a heartbeat before an election begins, in milliseconds; at least 5 heartbeats, at most 50000.");
+            "Election timeout in milliseconds; at least 5 heartbeat intervals, at most 50000.");
     static final Flag<List<NodeUrl>> LISTEN_PEER_URLS = used(
-            "listen-peer-urls",
-            FlagTypes.URLS,
-            "http://localhost:2380",
-            MEMBER,
-            "URLs to listen on for other members.");
+            "listen-peer-urls", FlagTypes.URLS, "http://localhost:2380", MEMBER, "URLs to listen on for peer traffic.");
     static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = used(
             "listen-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             MEMBER,
-            "URLs to listen on for clients: http, https, or a socket as unix://PATH or unixs://PATH.");
+            "URLs to listen on for client traffic: http, https, or a Unix socket as unix://PATH" + " or unixs://PATH.");
     static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = used(
             "listen-client-http-urls",
             FlagTypes.lenient(FlagTypes.URLS),
@@ -63,44 +59,46 @@ final class Flags {
             FlagTypes.URLS,
             "",
             MEMBER,
-            "Additional URLs that serve only /metrics, /health, /livez and /readyz; https as for clients.");
+            "Additional URLs that serve only /metrics, /health, /livez and /readyz; https uses"
+                    + " the client TLS settings.");
 
     static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = used(
             "initial-advertise-peer-urls",
             FlagTypes.URLS,
             "http://localhost:2380",
             CLUSTER,
-            "URLs at which other members reach this one.");
+            "Peer URLs to advertise to the rest of the cluster.");
     static final Flag<List<NodeUrl>> ADVERTISE_CLIENT_URLS = used(
             "advertise-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             CLUSTER,
-            "URLs at which clients reach this member; required with --listen-client-urls.");
+            "Client URLs to advertise; required with --listen-client-urls.");
     static final Flag<String> INITIAL_CLUSTER = used(
             "initial-cluster",
             FlagTypes.TEXT,
             "",
             CLUSTER,
-            "All founding members as NAME=PEER-URL,...; this member alone when the flag is not given.");
+            "Initial members for bootstrapping, as NAME=PEER-URL,...; only this member if omitted.");
     static final Flag<String> INITIAL_CLUSTER_TOKEN = used(
             "initial-cluster-token",
             FlagTypes.TEXT,
             "etcd-cluster",
             CLUSTER,
-            "Tells clusters apart that have the same URLs; part of every ID.");
+            "Distinguishes clusters that have the same URLs; the cluster ID and member IDs are" + " derived from it.");
     static final Flag<ClusterState> INITIAL_CLUSTER_STATE = used(
             "initial-cluster-state",
             FlagTypes.STATE,
             "new",
             CLUSTER,
-            "'new' to found the cluster, 'existing' to join one that runs.");
+            "'new' to bootstrap a cluster, 'existing' to join a running one.");
     static final Flag<Path> INITIAL_SNAPSHOT = used(
             "initial-snapshot",
             FlagTypes.PATH,
             "",
             CLUSTER,
-            "File of 'e3fx save' with whose keys and users a new cluster begins; the same for all founding members.");
+            "File written by 'e3fx save' to restore into a new cluster; must be the same for all"
+                    + " initial members.");
     static final Flag<Boolean> FORCE_NEW_CLUSTER = used(
             "force-new-cluster",
             FlagTypes.SWITCH,
@@ -112,25 +110,29 @@ final class Flags {
             FlagTypes.SWITCH,
             "true",
             CLUSTER,
-            "Refuse changes of membership that would cost the quorum.");
+            "Reject membership changes that would cause quorum loss.");
 
     static final Flag<Boolean> ENABLE_V2 =
             used("enable-v2", FlagTypes.SWITCH, "true", ACCESS, "Serve the v2 API (etcd's own default is false).");
     static final Flag<List<String>> CORS = used(
-            "cors", FlagTypes.ORIGINS, "*", ACCESS, "Origins whose web pages may send requests, separated by commas.");
+            "cors",
+            FlagTypes.ORIGINS,
+            "*",
+            ACCESS,
+            "Comma-separated origins that are allowed to send cross-origin (CORS) requests.");
     static final Flag<List<String>> HOST_WHITELIST = used(
             "host-whitelist",
             FlagTypes.WORDS,
             "*",
             ACCESS,
-            "Host names that requests may ask for, separated by commas.");
+            "Comma-separated host names that are accepted in requests.");
 
     static final Flag<LogLevel> LOG_LEVEL = used(
             "log-level",
             FlagTypes.LOG_LEVEL,
             "info",
             PROCESS,
-            "debug, info, warn or error; panic and fatal are error.");
+            "debug, info, warn or error; panic and fatal are treated as error.");
     static final Flag<Boolean> DEBUG =
             used("debug", FlagTypes.SWITCH, "false", PROCESS, "The same as --log-level=debug.");
     static final Flag<List<String>> LOG_OUTPUTS = used(
@@ -138,36 +140,38 @@ final class Flags {
             FlagTypes.NAMES,
             "default",
             PROCESS,
-            "Where the log goes: stderr (default and systemd/journal, too), stdout, or files to append to.");
-    static final Flag<List<String>> LOG_OUTPUT =
-            used("log-output", FlagTypes.NAMES, "default", PROCESS, "An old name of --log-outputs, which goes first.");
+            "Log destinations: stderr (also selected by default and systemd/journal), stdout, or"
+                    + " files to append to.");
+    static final Flag<List<String>> LOG_OUTPUT = used(
+            "log-output", FlagTypes.NAMES, "default", PROCESS, "Former name of --log-outputs, which takes precedence.");
     static final Flag<Path> CONFIG_FILE = used(
             "config-file",
             FlagTypes.PATH,
             "",
             PROCESS,
-            "YAML file with all settings; flags and variables beside it are ignored.");
+            "YAML configuration file; if set, other flags and environment variables are ignored.");
     static final Flag<Boolean> EXIT_ON_STDIN_CLOSE = used(
             "exit-on-stdin-close",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
-            "End when standard input closes, for a node that another program started.");
+            "Exit when standard input closes; for a member started by another program.");
     static final Flag<Path> STAY_FILE = used(
             "stay-file",
             FlagTypes.PATH,
             "",
             PROCESS,
-            "The end of standard input means nothing while this file exists or the file lock beside it is held.");
+            "Keep running after standard input closes while this file exists or the 'lock' file"
+                    + " next to it is locked.");
     static final Flag<Boolean> FAULT_INJECTION = used(
             "fault-injection",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
-            "Take orders to disturb the traffic between members and the clock, for trying things out.");
+            "Allow injecting peer network faults and clock skew, for testing.");
     static final Flag<Boolean> VERSION =
-            used("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and end.");
-    static final Flag<Boolean> HELP = used("help", FlagTypes.SWITCH, "false", PROCESS, "Print this text and end.");
+            used("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
+    static final Flag<Boolean> HELP = used("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
 
     /** Every flag that the node knows; those with an effect first, in the order of the help. */
     static final List<Flag<?>> ALL = Stream.of(

@@ -101,7 +101,8 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
             for (NodeUrl url : urls) {
                 if (url.scheme() != scheme) {
                     throw ConfigException.founding(
-                            "--initial-cluster has %s, but --listen-peer-urls has %s: all members speak TLS with each other, or none does"
+                            ("--initial-cluster has %s, but --listen-peer-urls has %s: either all members use"
+                                            + " peer TLS, or none does")
                                     .formatted(url, scheme.text()));
                 }
             }

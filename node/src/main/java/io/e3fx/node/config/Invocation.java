@@ -73,7 +73,7 @@ public sealed interface Invocation {
         ignored.removeAll(List.of("--config-file", "ETCD_CONFIG_FILE"));
         var warnings = new ArrayList<>(loaded.warnings());
         if (!ignored.isEmpty()) {
-            warnings.add("All settings come from " + file.get() + ", ignored are " + String.join(", ", ignored) + ".");
+            warnings.add("All settings come from " + file.get() + "; ignoring " + String.join(", ", ignored) + ".");
         }
         return new LoadedSettings(loaded.settings(), warnings);
     }
@@ -87,14 +87,14 @@ public sealed interface Invocation {
                     warnings.add("--" + flag.name() + " has no effect: " + treatment.reason() + ".");
                 case OfAnotherVersion _ ->
                     warnings.add("--" + flag.name()
-                            + " has no effect: it configures a part of etcd that this member lacks.");
+                            + " has no effect: it configures an etcd feature that this member does not have.");
                 case Refused _
                 when flag.equals(OtherFlags.DISCOVERY_ENDPOINTS) && !settings.isDefault(Flags.INITIAL_CLUSTER) ->
-                    warnings.add("--" + flag.name() + " has no effect: --initial-cluster names the members.");
+                    warnings.add("--" + flag.name() + " has no effect: --initial-cluster specifies the members.");
                 case Refused treatment -> {
                     if (!settings.isDefault(flag)) {
                         throw ConfigException.invalid(
-                                "--" + flag.name() + " can't be used: " + treatment.reason() + ".");
+                                "--" + flag.name() + " cannot be used: " + treatment.reason() + ".");
                     }
                 }
             }

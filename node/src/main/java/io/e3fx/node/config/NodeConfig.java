@@ -230,7 +230,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         public Logging {
             outputs = List.copyOf(outputs);
             if (outputs.isEmpty()) {
-                throw new IllegalArgumentException("a log goes somewhere");
+                throw new IllegalArgumentException("at least one log output is required");
             }
         }
     }

@@ -60,7 +60,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
      */
     public NodeUrl {
         if (port < (scheme.isSocket() ? NO_PORT : 0) || port > MAX_PORT) {
-            throw new IllegalArgumentException("no port: " + port);
+            throw new IllegalArgumentException("invalid port: " + port);
         }
     }
 

@@ -13,26 +13,27 @@ import java.util.List;
  */
 final class OtherFlags {
     private static final Treatment PEER_ADDRESS =
-            new WithoutEffect("the address of a member is not compared with its certificate");
+            new WithoutEffect("a peer's address is not verified against its certificate");
     private static final Treatment DISCOVERY =
-            new Refused("discovery is not supported in this version, name the members with --initial-cluster");
-    private static final Treatment PROXY = new Refused("proxy mode is not supported, every member takes every request");
+            new Refused("discovery is not supported in this version; specify the members with --initial-cluster");
+    private static final Treatment PROXY =
+            new Refused("proxy mode is not supported; every member accepts every request");
     private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
-    private static final Treatment V2V3 = new WithoutEffect("keys of the v2 API are never kept in the v3 store");
+    private static final Treatment V2V3 = new WithoutEffect("v2 keys are never stored in the v3 store");
 
     private static final Treatment V3 =
             new WithoutEffect("it tunes etcd's storage engine, which this member does not use");
     private static final Treatment PROFILES = new WithoutEffect("this member has no Go profiles; use the JDK's tools");
-    private static final Treatment STORAGE = new WithoutEffect("this node looks after the files of its log itself");
-    private static final Treatment ELECTION = new WithoutEffect("elections work in their own way in this node");
-    private static final Treatment LOGGING = new WithoutEffect("the log has one form, text in lines");
+    private static final Treatment STORAGE = new WithoutEffect("this member manages its log files automatically");
+    private static final Treatment ELECTION = new WithoutEffect("this member uses a different election implementation");
+    private static final Treatment LOGGING = new WithoutEffect("the only log format is plain text");
 
     /** The logger; only its name is checked. */
     static final Flag<String> LOGGER = new Flag<>("logger", FlagTypes.TEXT, "capnslog", LOGGING);
 
     private static final Treatment METRICS =
             new WithoutEffect("the gRPC latency histograms of 'extensive' are always served");
-    private static final Treatment UNUSED_PROXY = new WithoutEffect("this node has no proxy mode");
+    private static final Treatment UNUSED_PROXY = new WithoutEffect("this member has no proxy mode");
 
     static final Flag<Boolean> PEER_SKIP_ADDRESS =
             new Flag<>("experimental-peer-skip-client-san-verification", FlagTypes.SWITCH, "false", PEER_ADDRESS);

@@ -47,7 +47,7 @@ final class SimilarFlag {
      */
     static String hint(String word, Collection<String> names, UnaryOperator<String> written) {
         return to(word, names)
-                .map(name -> " (the nearest is " + written.apply(name) + ")")
+                .map(name -> " (did you mean " + written.apply(name) + "?)")
                 .orElse("");
     }
 

@@ -59,7 +59,7 @@ final class TlsAssembly {
                 && (peerCertificates(settings) != Certificates.NOT_ASKED
                         || !(allowedPeer(settings) instanceof AllowedName.Any))) {
             throw ConfigException.invalid(
-                    "--peer-auto-tls cannot authenticate members; give --peer-cert-file and --peer-key-file.");
+                    "--peer-auto-tls cannot authenticate members; set --peer-cert-file and --peer-key-file.");
         }
         var clients = new Clients(
                 own.isPresent() ? Certificates.UNVERIFIED : peerCertificates(settings),
@@ -145,7 +145,7 @@ final class TlsAssembly {
         if (clientCertificates(settings) == Certificates.NOT_ASKED) {
             for (Flag<?> flag : List.of(TlsFlags.CLIENT_CRL_FILE, TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)) {
                 if (!settings.isDefault(flag)) {
-                    warnings.add("--%s doesn't count: without --client-cert-auth no client is asked for a certificate."
+                    warnings.add("--%s has no effect: client certificates are not requested without --client-cert-auth."
                             .formatted(flag.name()));
                 }
             }

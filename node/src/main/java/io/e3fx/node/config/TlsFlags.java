@@ -9,20 +9,22 @@ import java.util.List;
 /** The flags about TLS that have an effect. */
 final class TlsFlags {
     static final Flag<Path> CERT_FILE =
-            path("cert-file", "This member's certificate for clients, in PEM; needed for https.");
+            path("cert-file", "Server certificate for client connections, in PEM format; required for https.");
     static final Flag<Path> KEY_FILE =
-            path("key-file", "Its private key in PEM: PKCS #8, PKCS #1 or SEC 1, not encrypted.");
-    static final Flag<Path> TRUSTED_CA_FILE =
-            path("trusted-ca-file", "Authorities that sign clients' certificates, in PEM; clients must show one then.");
+            path("key-file", "Private key for --cert-file, in PEM format: unencrypted PKCS #8, PKCS #1 or SEC 1.");
+    static final Flag<Path> TRUSTED_CA_FILE = path(
+            "trusted-ca-file",
+            "CA certificates for verifying clients, in PEM format; if set, clients must present" + " a certificate.");
     static final Flag<Boolean> CLIENT_CERT_AUTH = new Flag<>(
             "client-cert-auth",
             FlagTypes.SWITCH,
             "false",
             new Used(
                     SECURITY,
-                    "Clients must show a certificate, whose name is the user's; by the system's authorities without --trusted-ca-file."));
+                    "Require a client certificate, whose CN is the user name. Uses the system CAs"
+                            + " without --trusted-ca-file."));
     static final Flag<Path> CLIENT_CRL_FILE =
-            path("client-crl-file", "Clients' certificates that are revoked, in PEM or DER.");
+            path("client-crl-file", "Revocation list for client certificates, in PEM or DER format.");
     static final Flag<List<String>> CLIENT_CERT_ALLOWED_HOSTNAME = new Flag<>(
             "client-cert-allowed-hostname",
             FlagTypes.NAMES,
@@ -31,18 +33,18 @@ final class TlsFlags {
                     SECURITY,
                     "Comma-separated names or IP addresses; a client certificate must be issued for one of them."));
     static final Flag<Path> PEER_CERT_FILE =
-            path("peer-cert-file", "This member's certificate for other members, in PEM; needed for https.");
-    static final Flag<Path> PEER_KEY_FILE = path("peer-key-file", "Its private key in PEM.");
+            path("peer-cert-file", "Certificate for peer connections, in PEM format; required for https.");
+    static final Flag<Path> PEER_KEY_FILE = path("peer-key-file", "Private key for --peer-cert-file, in PEM format.");
     static final Flag<Path> PEER_TRUSTED_CA_FILE = path(
             "peer-trusted-ca-file",
-            "Authorities that sign members' certificates, in PEM; who connects must show one then.");
+            "CA certificates for verifying peers, in PEM format; if set, peers must present a" + " certificate.");
     static final Flag<Boolean> PEER_CLIENT_CERT_AUTH = new Flag<>(
             "peer-client-cert-auth",
             FlagTypes.SWITCH,
             "false",
-            new Used(SECURITY, "Who connects as a member must show a certificate."));
+            new Used(SECURITY, "Require a certificate from connecting peers."));
     static final Flag<Path> PEER_CRL_FILE =
-            path("peer-crl-file", "Members' certificates that are revoked, in PEM or DER.");
+            path("peer-crl-file", "Revocation list for peer certificates, in PEM or DER format.");
     static final Flag<List<String>> PEER_CERT_ALLOWED_CN = new Flag<>(
             "peer-cert-allowed-cn",
             FlagTypes.NAMES,
@@ -59,8 +61,7 @@ final class TlsFlags {
             "cipher-suites",
             FlagTypes.NAMES,
             "",
-            new Used(
-                    SECURITY, "Suites of TLS 1.2 that are offered, separated by commas; those of TLS 1.3 are always."));
+            new Used(SECURITY, "Comma-separated TLS 1.2 cipher suites; TLS 1.3 suites are always enabled."));
 
     static final Flag<String> MIN_VERSION = new Flag<>(
             "tls-min-version",
@@ -68,19 +69,21 @@ final class TlsFlags {
             "TLS1.2",
             new Used(
                     SECURITY,
-                    "The oldest TLS version for clients and peers: TLS1.2 or TLS1.3; older ones mean TLS1.2."));
+                    "The minimum TLS version for clients and peers: TLS1.2 or TLS1.3; older versions are"
+                            + " treated as TLS1.2."));
     static final Flag<String> MAX_VERSION = new Flag<>(
             "tls-max-version",
             FlagTypes.lenient(FlagTypes.oneOf("", "TLS1.2", "TLS1.3")),
             "",
-            new Used(SECURITY, "The newest TLS version for clients and peers: TLS1.2, or TLS1.3 (also when empty)."));
-    static final Flag<Path> CA_FILE = path("ca-file", "An old name of --trusted-ca-file, which takes precedence.");
+            new Used(SECURITY, "The maximum TLS version for clients and peers: TLS1.2 or TLS1.3; TLS1.3 if empty."));
+    static final Flag<Path> CA_FILE = path("ca-file", "Former name of --trusted-ca-file, which takes precedence.");
     static final Flag<Path> PEER_CA_FILE =
-            path("peer-ca-file", "An old name of --peer-trusted-ca-file, which takes precedence.");
+            path("peer-ca-file", "Former name of --peer-trusted-ca-file, which takes precedence.");
 
-    static final Flag<Path> PEER_CLIENT_CERT_FILE = path(
-            "peer-client-cert-file", "The certificate for connecting to other members; --peer-cert-file when empty.");
-    static final Flag<Path> PEER_CLIENT_KEY_FILE = path("peer-client-key-file", "Its private key in PEM.");
+    static final Flag<Path> PEER_CLIENT_CERT_FILE =
+            path("peer-client-cert-file", "Certificate for outgoing peer connections; --peer-cert-file if empty.");
+    static final Flag<Path> PEER_CLIENT_KEY_FILE =
+            path("peer-client-key-file", "Private key for --peer-client-cert-file, in PEM format.");
     static final Flag<Boolean> AUTO_TLS = new Flag<>(
             "auto-tls",
             FlagTypes.SWITCH,
@@ -98,8 +101,7 @@ final class TlsFlags {
             FlagTypes.lenient(FlagTypes.COUNT),
             "1",
             new Used(
-                    SECURITY,
-                    "Years for which a self-signed certificate is valid; an expired one is replaced at the start."));
+                    SECURITY, "Validity of self-signed certificates in years; an expired one is replaced at startup."));
 
     /** All of them, in the order of the help. */
     static final List<Flag<?>> ALL = List.of(

@@ -33,11 +33,12 @@ public final class Usage {
                 }
             }
         }
-        appendNames(help, "Accepted with a warning, without effect", WithoutEffect.class);
-        appendNames(help, "Refused unless they have their default", Refused.class);
+        appendNames(help, "Accepted with a warning, but ignored", WithoutEffect.class);
+        appendNames(help, "Rejected unless set to their default", Refused.class);
         return help.append('\n')
-                .append("One dash or two, '--flag value' or '--flag=value'; a switch may stand alone.\n")
-                .append("--some-flag may be given as ETCD_SOME_FLAG, but not both ways at once.\n")
+                .append("Flags take one or two dashes, as '--flag value' or '--flag=value'; a boolean flag"
+                        + " needs no value.\n")
+                .append("--some-flag can also be set as ETCD_SOME_FLAG, but not both at once.\n")
                 .toString();
     }
 

@@ -12,10 +12,16 @@ import java.util.regex.Pattern;
 
 /** The flags of the v3 API that have an effect, and what they say together. */
 final class V3Flags {
-    static final Flag<Boolean> GATEWAY =
-            used("enable-grpc-gateway", FlagTypes.SWITCH, "true", "Serve the v3 API as JSON below /v3/, too.");
+    static final Flag<Boolean> GATEWAY = used(
+            "enable-grpc-gateway",
+            FlagTypes.SWITCH,
+            "true",
+            "Enable the gRPC gateway, which serves the v3 API as JSON under /v3/.");
     static final Flag<Long> MAX_TXN_OPS = used(
-            "max-txn-ops", FlagTypes.COUNT, "128", "The most comparisons or operations in a list of a v3 transaction.");
+            "max-txn-ops",
+            FlagTypes.COUNT,
+            "128",
+            "The maximum number of comparisons or operations in each list of a v3 transaction.");
     static final Flag<Long> MAX_REQUEST_BYTES = used(
             "max-request-bytes",
             FlagTypes.COUNT,
@@ -25,23 +31,25 @@ final class V3Flags {
             "quota-backend-bytes",
             FlagTypes.INTEGER,
             "0",
-            "The most bytes of v3 keys and their history, by the smallest of all members; all that fits when 0.");
+            "Quota for v3 keys and their history in bytes; the smallest among all members"
+                    + " applies. 0: as much as fits.");
     static final Flag<String> COMPACTION_MODE = used(
             "auto-compaction-mode",
             FlagTypes.TEXT,
             "periodic",
-            "What --auto-compaction-retention counts: 'periodic' for time, 'revision' for revisions.");
+            "How to interpret --auto-compaction-retention: 'periodic' for a duration, 'revision'" + " for revisions.");
     static final Flag<String> COMPACTION_RETENTION = used(
             "auto-compaction-retention",
             FlagTypes.TEXT,
             "0",
-            "How much history of the v3 keys is kept: hours or a time like 30m, or a number of revisions; all when 0.");
+            "How much v3 history to retain: hours, a duration such as 30m, or a number of"
+                    + " revisions; 0 keeps all.");
 
     static final Flag<Boolean> COMPACTION_NEAR_QUOTA = used(
             "auto-compaction-near-quota",
             FlagTypes.SWITCH,
             "false",
-            "Also compact, whatever the retention, when the history is about to fill the quota.");
+            "Also compact, regardless of the retention, when the history is about to exhaust the quota.");
 
     static final Flag<String> PROGRESS_INTERVAL = used(
             "watch-progress-notify-interval",

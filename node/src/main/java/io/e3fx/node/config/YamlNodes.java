@@ -98,7 +98,7 @@ final class YamlNodes {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw invalid(path, "not UTF-8");
+            throw invalid(path, "not valid UTF-8");
         }
     }
 
@@ -138,7 +138,7 @@ final class YamlNodes {
         public Event next() {
             Event event = parser.next();
             if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
-                throw new YamlEngineException("more than " + MAX_DEPTH + " levels");
+                throw new YamlEngineException("nested deeper than " + MAX_DEPTH + " levels");
             }
             if (event instanceof CollectionEndEvent) {
                 depth--;

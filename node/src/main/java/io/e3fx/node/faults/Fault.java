@@ -16,7 +16,7 @@ public record Fault(Optional<MemberId> peer, Set<Direction> directions, Effect e
     public Fault {
         directions = Set.copyOf(directions);
         if (directions.isEmpty()) {
-            throw new IllegalArgumentException("a fault without a direction");
+            throw new IllegalArgumentException("a fault requires a direction");
         }
     }
 

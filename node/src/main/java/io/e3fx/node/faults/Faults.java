@@ -45,7 +45,7 @@ public final class Faults {
      */
     public synchronized boolean begin(Fault fault, Duration lasting) {
         if (!lasting.isPositive() || lasting.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("a fault of " + lasting);
+            throw new IllegalArgumentException("invalid fault duration: " + lasting);
         }
         List<Timed> next = new ArrayList<>(inForce());
         next.removeIf(timed -> timed.fault().equals(fault));

@@ -24,7 +24,7 @@ public final class ShiftedClock implements InstantSource {
      */
     public void shiftBy(Duration by) {
         if (by.abs().compareTo(MOST) > 0) {
-            throw new IllegalArgumentException("a clock shifted by " + by);
+            throw new IllegalArgumentException("invalid clock skew: " + by);
         }
         shift = by;
     }

@@ -176,6 +176,6 @@ public final class Lessor implements LeaseTimes {
                                         // The state of the barrier may lack checkpoints from before this term began.
                                         consensus.applied().state().v3().leases())
                                 : CompletableFuture.failedFuture(
-                                        new NotCommittedException("this member does not count the time of leases")));
+                                        new NotCommittedException("this member is not tracking lease TTLs")));
     }
 }

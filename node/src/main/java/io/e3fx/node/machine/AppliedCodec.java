@@ -77,9 +77,9 @@ public final class AppliedCodec {
         try {
             return readWhole(source, heap);
         } catch (EOFException e) {
-            throw new CorruptDataException("the snapshot ends too early", e);
+            throw new CorruptDataException("the snapshot is truncated", e);
         } catch (IllegalArgumentException e) {
-            throw new CorruptDataException("the snapshot holds what can't be", e);
+            throw new CorruptDataException("the snapshot contains invalid data", e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class AppliedCodec {
         DigestInputStream digested = new DigestInputStream(new BufferedInputStream(source, 1 << 16), sha256());
         Decoder in = new Decoder(digested);
         if (!Arrays.equals(digested.readNBytes(MAGIC.length), MAGIC)) {
-            throw new CorruptDataException("not a snapshot of e3fx");
+            throw new CorruptDataException("not an e3fx snapshot");
         }
         DataFormat format = DataFormat.of(in.tag());
         long raftIndex = in.number();
@@ -113,7 +113,7 @@ public final class AppliedCodec {
         digested.on(false);
         byte[] expected = digested.getMessageDigest().digest();
         if (!MessageDigest.isEqual(expected, digested.readNBytes(expected.length))) {
-            throw new CorruptDataException("the snapshot's digest is wrong");
+            throw new CorruptDataException("the snapshot's checksum does not match");
         }
         in.end();
         return new Applied(
@@ -144,7 +144,7 @@ public final class AppliedCodec {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

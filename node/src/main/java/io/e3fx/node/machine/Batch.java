@@ -13,7 +13,7 @@ public record Batch(Origin origin, long sequence, List<Command<?>> commands) {
     public Batch {
         commands = List.copyOf(commands);
         if (commands.isEmpty()) {
-            throw new IllegalArgumentException("a batch without commands");
+            throw new IllegalArgumentException("a batch requires at least one command");
         }
     }
 }

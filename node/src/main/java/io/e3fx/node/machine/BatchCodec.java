@@ -53,7 +53,7 @@ public final class BatchCodec {
                 write(out, command);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a byte array does not fail", e);
+            throw new UncheckedIOException("unexpected I/O error on a byte array", e);
         }
         return bytes.toByteArray();
     }
@@ -82,7 +82,7 @@ public final class BatchCodec {
             in.end();
             return new Batch(origin, sequence, commands);
         } catch (IOException | IllegalArgumentException e) {
-            throw new CorruptDataException("not a batch", e);
+            throw new CorruptDataException("invalid batch", e);
         }
     }
 
@@ -195,14 +195,14 @@ public final class BatchCodec {
                 new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), in.count(), at);
             case PROMOTE_MEMBER -> new Command.PromoteMember(new MemberId(in.number()), at);
             case RAISE_FORMAT -> new Command.RaiseFormat(DataFormat.of(in.tag()), at);
-            default -> throw new CorruptDataException("an unknown command: " + tag);
+            default -> throw new CorruptDataException("unknown command: " + tag);
         };
     }
 
     private static List<MemberUrl> readPeerUrls(Decoder in) throws IOException {
         List<MemberUrl> urls = in.urls();
         if (urls.isEmpty()) {
-            throw new CorruptDataException("a member without a peer URL");
+            throw new CorruptDataException("a member has no peer URL");
         }
         return urls;
     }

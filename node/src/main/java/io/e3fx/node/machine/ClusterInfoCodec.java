@@ -59,7 +59,7 @@ public final class ClusterInfoCodec {
                 MembershipCodec.writeLearners(out, known.membership());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a byte array does not fail", e);
+            throw new UncheckedIOException("unexpected I/O error on a byte array", e);
         }
         return bytes.toByteArray();
     }
@@ -74,7 +74,7 @@ public final class ClusterInfoCodec {
         try {
             int version = in.tag();
             if (version < BEFORE_MEETINGS || version > VERSION) {
-                throw new CorruptDataException("a cluster of version " + version + ", this program knows " + VERSION);
+                throw new CorruptDataException("unsupported cluster info version " + version + ", expected " + VERSION);
             }
             String token = in.text();
             SortedMap<String, List<MemberUrl>> peerUrlsByName = new TreeMap<>();
@@ -100,7 +100,7 @@ public final class ClusterInfoCodec {
             in.end();
             return new ClusterInfo(new Founders(token, peerUrlsByName), membership, raftIndex, voters, met);
         } catch (IOException | IllegalArgumentException e) {
-            throw new CorruptDataException("not a cluster", e);
+            throw new CorruptDataException("invalid cluster info", e);
         }
     }
 }

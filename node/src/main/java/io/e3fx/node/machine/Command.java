@@ -98,7 +98,7 @@ public sealed interface Command<R> {
         public Publish {
             clientUrls = List.copyOf(clientUrls);
             if (capacityBytes < 0) {
-                throw new IllegalArgumentException("not a capacity: " + capacityBytes);
+                throw new IllegalArgumentException("invalid capacity: " + capacityBytes);
             }
         }
     }
@@ -136,7 +136,7 @@ public sealed interface Command<R> {
         public AddLearner {
             peerUrls = List.copyOf(peerUrls);
             if (maxLearners < 0) {
-                throw new IllegalArgumentException("not a limit of learners: " + maxLearners);
+                throw new IllegalArgumentException("invalid learner limit: " + maxLearners);
             }
         }
 

@@ -34,8 +34,8 @@ public enum DataFormat {
         return Arrays.stream(values())
                 .filter(format -> format.number == number)
                 .findFirst()
-                .orElseThrow(() -> new CorruptDataException(
-                        "data format " + number + ", this program knows those up to " + NEWEST.number));
+                .orElseThrow(() -> new CorruptDataException("unsupported data format " + number
+                        + "; this release supports formats up to " + NEWEST.number));
     }
 
     /** The one of both that comes later. */

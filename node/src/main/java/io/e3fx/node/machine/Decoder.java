@@ -28,7 +28,7 @@ final class Decoder {
     int tag() throws IOException {
         int value = in.read();
         if (value < 0) {
-            throw new EOFException("the data end too early");
+            throw new EOFException("unexpected end of data");
         }
         return value;
     }
@@ -36,7 +36,7 @@ final class Decoder {
     boolean flag() throws IOException {
         int value = tag();
         if (value > 1) {
-            throw new CorruptDataException("neither true nor false: " + value);
+            throw new CorruptDataException("invalid boolean: " + value);
         }
         return value == 1;
     }
@@ -50,7 +50,7 @@ final class Decoder {
                 return value;
             }
         }
-        throw new CorruptDataException("a number that does not end");
+        throw new CorruptDataException("unterminated varint");
     }
 
     long signed() throws IOException {
@@ -62,7 +62,7 @@ final class Decoder {
     int count() throws IOException {
         long value = number();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new CorruptDataException("not a count: " + value);
+            throw new CorruptDataException("invalid count: " + value);
         }
         return (int) value;
     }
@@ -71,7 +71,7 @@ final class Decoder {
         int length = count();
         byte[] value = in.readNBytes(length);
         if (value.length < length) {
-            throw new EOFException("the data end too early");
+            throw new EOFException("unexpected end of data");
         }
         return value;
     }
@@ -93,7 +93,7 @@ final class Decoder {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
-            throw new CorruptDataException("an unknown " + type.getSimpleName(), e);
+            throw new CorruptDataException("unknown " + type.getSimpleName(), e);
         }
     }
 
@@ -106,7 +106,7 @@ final class Decoder {
         try {
             return new KeyPath(names);
         } catch (IllegalArgumentException e) {
-            throw new CorruptDataException("not a key", e);
+            throw new CorruptDataException("invalid key", e);
         }
     }
 
@@ -118,7 +118,7 @@ final class Decoder {
             try {
                 urls.add(new MemberUrl(text));
             } catch (IllegalArgumentException e) {
-                throw new CorruptDataException("not a URL", e);
+                throw new CorruptDataException("invalid URL", e);
             }
         }
         return urls;
@@ -130,7 +130,7 @@ final class Decoder {
         try {
             return Instant.ofEpochSecond(seconds, nanos);
         } catch (DateTimeException | ArithmeticException e) {
-            throw new CorruptDataException("not a time", e);
+            throw new CorruptDataException("invalid timestamp", e);
         }
     }
 
@@ -141,7 +141,7 @@ final class Decoder {
     /** Nothing may follow. */
     void end() throws IOException {
         if (in.read() >= 0) {
-            throw new CorruptDataException("more data than expected");
+            throw new CorruptDataException("unexpected trailing data");
         }
     }
 }

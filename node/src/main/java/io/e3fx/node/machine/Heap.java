@@ -66,12 +66,10 @@ public record Heap(long bytes) {
      */
     public void checkFor(long keyBytes) throws NoRoomException {
         if (keyBytes > bytes / 2) {
-            throw new NoRoomException("the keys of the cluster take "
-                    + mebibytes(keyBytes)
-                    + " MiB, too much for a heap of "
-                    + mebibytes(bytes)
-                    + " MiB: start this member with -Xmx%1$dm or more, or a local cluster with 'e3fx up --memory %1$dm'"
-                            .formatted(mebibytes(4 * keyBytes)));
+            throw new NoRoomException(
+                    "the cluster's keys use " + mebibytes(keyBytes) + " MiB, too much for a heap of " + mebibytes(bytes)
+                            + " MiB: start this member with -Xmx%1$dm or more, or a local cluster with 'e3fx up --memory %1$dm'"
+                                    .formatted(mebibytes(4 * keyBytes)));
         }
     }
 

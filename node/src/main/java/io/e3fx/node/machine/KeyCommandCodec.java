@@ -90,7 +90,7 @@ final class KeyCommandCodec {
                 new KeyCommand.CompareAndSwap(in.key(), readCondition(in), readFileContent(in), in.expiry());
             case DELETE -> new KeyCommand.Delete(in.key(), in.constant(Deletion.class));
             case COMPARE_AND_DELETE -> new KeyCommand.CompareAndDelete(in.key(), readCondition(in));
-            default -> throw new CorruptDataException("an unknown command: " + tag);
+            default -> throw new CorruptDataException("unknown command: " + tag);
         };
     }
 
@@ -113,7 +113,7 @@ final class KeyCommandCodec {
             case FOLDER -> new Content.Folder();
             case SAME -> new Content.Same();
             case FOLDER_IN_PLACE -> new Content.FolderInPlace();
-            default -> throw new CorruptDataException("an unknown content: " + tag);
+            default -> throw new CorruptDataException("unknown content type: " + tag);
         };
     }
 
@@ -121,7 +121,7 @@ final class KeyCommandCodec {
         if (readContent(in) instanceof Content.OfFile content) {
             return content;
         }
-        throw new CorruptDataException("a directory where only a file can be");
+        throw new CorruptDataException("found a directory where a file is required");
     }
 
     private static void write(Encoder out, V2Condition condition) throws IOException {

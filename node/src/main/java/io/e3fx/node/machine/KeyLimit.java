@@ -71,14 +71,8 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
 
     private String noRoom(String what, long wantedBytes) {
         String whose = smallest.map(member -> "member " + name(member)).orElse("a member");
-        return "etcdserver: no space: "
-                + what
-                + " would take "
-                + wantedBytes
-                + " bytes, and the heap of "
-                + whose
-                + " has room for "
-                + bytes
+        return "etcdserver: no space: " + what + " would use " + wantedBytes + " bytes, but the heap of " + whose
+                + " limits them to " + bytes
                 + ": delete keys, or give the members more heap (e3fx up --memory, or -Xmx)";
     }
 

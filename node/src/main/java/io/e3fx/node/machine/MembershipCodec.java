@@ -77,8 +77,7 @@ final class MembershipCodec {
         int count = in.count();
         for (int i = 0; i < count; i++) {
             MemberId id = new MemberId(in.number());
-            ClusterMember member =
-                    membership.member(id).orElseThrow(() -> new CorruptDataException("an unknown learner"));
+            ClusterMember member = membership.member(id).orElseThrow(() -> new CorruptDataException("unknown learner"));
             members = members.plus(id, member.withStanding(ClusterMember.Standing.LEARNER));
         }
         return new Membership(membership.clusterId(), members, membership.removed());

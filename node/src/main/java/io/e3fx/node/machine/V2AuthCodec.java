@@ -104,7 +104,7 @@ final class V2AuthCodec {
             case DELETE_ROLE -> new V2AuthChange.DeleteRole(in.text());
             case ENABLE -> new V2AuthChange.Enable();
             case DISABLE -> new V2AuthChange.Disable();
-            default -> throw new CorruptDataException("an unknown change of auth: " + tag);
+            default -> throw new CorruptDataException("unknown auth change: " + tag);
         };
     }
 

@@ -50,7 +50,7 @@ final class V2StoreCodec {
         }
         V2Store store = V2Store.restored(root, EventHistory.restored(events, oldestIndex, etcdIndex));
         if (store.bytes() != bytes) {
-            throw new CorruptDataException("the keys take " + store.bytes() + " bytes, not " + bytes);
+            throw new CorruptDataException("the keys use " + store.bytes() + " bytes, expected " + bytes);
         }
         return store;
     }
@@ -91,7 +91,7 @@ final class V2StoreCodec {
 
     private static Directory readTree(Decoder in) throws IOException {
         if (!(readHead(in, Bytes.EMPTY) instanceof OpenDirectory root)) {
-            throw new CorruptDataException("the root is no directory");
+            throw new CorruptDataException("the root is not a directory");
         }
         Deque<OpenDirectory> open = new ArrayDeque<>();
         open.push(root);
@@ -120,7 +120,7 @@ final class V2StoreCodec {
             case DIRECTORY ->
                 new OpenDirectory(
                         name, in.count(), Directory.of(TreePMap.empty(), in.number(), in.number(), in.expiry()));
-            default -> throw new CorruptDataException("an unknown node: " + tag);
+            default -> throw new CorruptDataException("unknown node type: " + tag);
         };
     }
 
@@ -143,7 +143,7 @@ final class V2StoreCodec {
 
         void add(Bytes childName, TreeNode child) {
             if (children.put(childName, child) != null) {
-                throw new CorruptDataException("a name that stands twice: " + childName);
+                throw new CorruptDataException("duplicate name: " + childName);
             }
         }
 

@@ -56,7 +56,7 @@ final class V3AuthCodec {
             case NOBODY -> new Caller.Nobody();
             case USER -> new Caller.User(in.text(), in.number());
             case MEMBER -> new Caller.Member();
-            default -> throw new CorruptDataException("an unknown caller: " + tag);
+            default -> throw new CorruptDataException("unknown caller type: " + tag);
         };
     }
 
@@ -112,7 +112,7 @@ final class V3AuthCodec {
                         in.text(), new V3Permission(in.constant(V3Permission.Type.class), V3RequestCodec.readKeys(in)));
             case REVOKE_PERMISSION -> new V3AuthChange.RevokePermission(in.text(), V3RequestCodec.readKeys(in));
             case LOGIN -> new V3AuthChange.Login(in.text(), new V3PasswordHash(in.text()), in.text());
-            default -> throw new CorruptDataException("an unknown command about users: " + tag);
+            default -> throw new CorruptDataException("unknown auth command: " + tag);
         };
     }
 

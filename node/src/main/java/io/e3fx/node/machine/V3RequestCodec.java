@@ -126,7 +126,7 @@ final class V3RequestCodec {
             case LEASE_RESTART -> new V3Request.LeaseRestart();
             case LEASE_EXPIRE -> new V3Request.LeaseExpire(readRuns(in));
             case LEASE_CHECKPOINT -> new V3Request.LeaseCheckpoint(readCheckpoints(in));
-            default -> throw new CorruptDataException("an unknown v3 request: " + tag);
+            default -> throw new CorruptDataException("unknown v3 request: " + tag);
         };
     }
 
@@ -169,7 +169,7 @@ final class V3RequestCodec {
         List<V3Request.Op<?>> ops = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             if (!(read(in) instanceof V3Request.Op<?> op)) {
-                throw new CorruptDataException("what can't be in a transaction");
+                throw new CorruptDataException("invalid operation in a transaction");
             }
             ops.add(op);
         }
@@ -266,7 +266,7 @@ final class V3RequestCodec {
             case VALUE -> new Compare.Value(in.byteString());
             case LEASE -> new Compare.Lease(in.signed());
             case UNKNOWN -> new Compare.Unknown();
-            default -> throw new CorruptDataException("an unknown target: " + tag);
+            default -> throw new CorruptDataException("unknown compare target: " + tag);
         };
     }
 }

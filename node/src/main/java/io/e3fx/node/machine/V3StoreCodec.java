@@ -58,7 +58,7 @@ final class V3StoreCodec {
         for (int i = 0; i < changes; i++) {
             int position = in.count();
             if (position >= versions.size()) {
-                throw new CorruptDataException("a change of no version: " + position);
+                throw new CorruptDataException("a change refers to a missing version: " + position);
             }
             log.add(versions.get(position));
         }

@@ -164,7 +164,7 @@ public final class PeerLink implements AutoCloseable {
     /** Takes a new connection; waiting calls go first. */
     private synchronized void connected(PeerConnection wire) throws IOException {
         if (state == State.CLOSED) {
-            throw new IOException("this member stops");
+            throw new IOException("this member is stopping");
         }
         Connection made = new Connection(wire, new FaultyChannel(faults, wire));
         connection = made;
@@ -242,11 +242,11 @@ public final class PeerLink implements AutoCloseable {
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
             state = State.CLOSED;
-            whyFailing = "this member stops";
+            whyFailing = "this member is stopping";
             renew();
             notifyAll();
             failed = takeCalls();
         }
-        failed.forEach(answer -> answer.completeExceptionally(notSent("this member stops")));
+        failed.forEach(answer -> answer.completeExceptionally(notSent("this member is stopping")));
     }
 }

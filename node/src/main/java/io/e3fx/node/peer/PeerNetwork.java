@@ -118,9 +118,8 @@ public final class PeerNetwork implements AutoCloseable {
         } catch (PeerSockets.OtherReleaseException e) {
             if (strangers.add(member)) {
                 LOG.warn(
-                        "member {} runs another release of e3fx, which can't share a cluster with"
-                                + " this one: stop all members, then start them with the same"
-                                + " release",
+                        "member {} runs an incompatible release of e3fx: stop all members, then start them"
+                                + " with the same release",
                         member);
             }
             throw e;
@@ -137,7 +136,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     private PeerConnection dial(List<MemberUrl> places) throws IOException {
-        IOException failure = new IOException("no address is known");
+        IOException failure = new IOException("no known address");
         for (MemberUrl url : places) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(url.host())) {

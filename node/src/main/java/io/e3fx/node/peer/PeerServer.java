@@ -121,7 +121,7 @@ public final class PeerServer implements AutoCloseable {
                 }
             } catch (IOException e) {
                 if (channel.isOpen()) {
-                    LOG.warn("a connection could not be taken in: {}", e.getMessage());
+                    LOG.warn("cannot accept a peer connection: {}", e.getMessage());
                     // The system may have no more files to open for a while.
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
@@ -141,11 +141,12 @@ public final class PeerServer implements AutoCloseable {
         } catch (PeerConnection.TooLongException e) {
             if (!hasReportedTooLong.getAndSet(true)) {
                 LOG.warn(
-                        "cannot receive {} from a peer: restart this member with the --max-request-bytes of the others",
+                        "cannot receive {} from a peer: restart this member with the same"
+                                + " --max-request-bytes as the others",
                         e.getMessage());
             }
         } catch (IOException e) {
-            LOG.debug("a connection has ended", e);
+            LOG.debug("peer connection closed", e);
         } finally {
             end(connection);
         }
@@ -184,7 +185,7 @@ public final class PeerServer implements AutoCloseable {
         try {
             connection.close();
         } catch (IOException e) {
-            LOG.debug("a connection could not be closed", e);
+            LOG.debug("cannot close a peer connection", e);
         }
     }
 
@@ -195,7 +196,7 @@ public final class PeerServer implements AutoCloseable {
             try {
                 channel.close();
             } catch (IOException e) {
-                LOG.debug("a port could not be closed", e);
+                LOG.debug("cannot close a peer listener", e);
             }
         }
         connections.forEach(this::end);

@@ -49,7 +49,7 @@ final class PeerSockets {
         private static final long serialVersionUID = 1L;
 
         OtherReleaseException() {
-            super("another release of e3fx, or another program");
+            super("an incompatible release of e3fx, or another program");
         }
     }
 
@@ -181,7 +181,7 @@ final class PeerSockets {
             current = new Version(credentials, context);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Java speaks TLS", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
     }
 }

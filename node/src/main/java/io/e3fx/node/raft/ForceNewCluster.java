@@ -76,8 +76,8 @@ public final class ForceNewCluster {
         if (!isRequested) {
             Files.deleteIfExists(done);
         } else if (isDone) {
-            log.warn(
-                    "--force-new-cluster is ignored because the previous start had it too; to apply it again, start once without it");
+            log.warn("--force-new-cluster is ignored because the previous start also used it; to apply it"
+                    + " again, start once without it");
         } else {
             write(done, new byte[0]);
         }

@@ -262,7 +262,7 @@ final class GroupCommit implements AutoCloseable {
             maybeTaken = !(e.getCause() instanceof NotCommittedException);
         } catch (RuntimeException e) {
             // This thread must go on, or nothing would ever be written again.
-            log.warn("a batch could not be handed over", e);
+            log.warn("cannot submit a batch", e);
         }
         try {
             current.landed.get(upTo(limits.retryPause(), deadline), TimeUnit.NANOSECONDS);

@@ -43,7 +43,7 @@ public record InitialSnapshot(Path file) {
             State founding = saved.refounded(settings.cluster().founders().membership());
             var _ = snapshots.write(new Applied(founding, FIRST.getIndex(), FIRST.getTerm()));
         } catch (NoSuchFileException _) {
-            throw new FileNotFoundException("there is no --initial-snapshot " + file);
+            throw new FileNotFoundException("--initial-snapshot " + file + " does not exist");
         } catch (CorruptDataException e) {
             throw new IOException("--initial-snapshot " + file + " cannot be read as a snapshot: " + e.getMessage(), e);
         }

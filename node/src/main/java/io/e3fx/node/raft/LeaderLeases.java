@@ -57,7 +57,7 @@ final class LeaderLeases implements LeaseTimes {
                         failure -> System.nanoTime() - endNanos < 0
                                 ? ask(question, endNanos)
                                 : CompletableFuture.failedFuture(new NotCommittedException(
-                                        "no leader tells about leases: " + failure.getMessage())),
+                                        "cannot get lease information from the leader: " + failure.getMessage())),
                         later);
     }
 }

@@ -71,7 +71,7 @@ final class LeaderProof {
     }
 
     private static NotCommittedException uncertain() {
-        return new NotCommittedException("it is not certain that this member leads");
+        return new NotCommittedException("cannot confirm that this member is the leader");
     }
 
     /** One question to the voters. */

@@ -31,6 +31,6 @@ public final class NoJmx extends MBeanServerBuilder {
     /** Fails; Ratis notes that in its log, and goes on. */
     @Override
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
-        throw new IllegalStateException("no beans while a member starts");
+        throw new IllegalStateException("JMX is disabled while a member starts");
     }
 }

@@ -78,7 +78,7 @@ final class QuorumReads implements LeaderProof.Peers {
     /** See {@link io.e3fx.node.machine.Consensus#readBarrier}. */
     CompletableFuture<Applied> await() {
         return barriers.ask().exceptionallyCompose(failure -> {
-            log.debug("a read goes through the log", failure);
+            log.debug("falling back to a read through the Raft log", failure);
             return parts.throughLog().get();
         });
     }
@@ -113,7 +113,7 @@ final class QuorumReads implements LeaderProof.Peers {
         // First the term: the voters then tell whether there is a leader of a later one.
         long term = parts.control().term();
         if (!parts.control().leads()) {
-            return CompletableFuture.failedFuture(new NotCommittedException("this member does not lead"));
+            return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));
         }
         long index = parts.control().committedIndex();
         return proof.confirm(term).thenApply(_ -> index);

@@ -111,14 +111,14 @@ final class RaftAdministration implements Administration {
         RaftServer.Division division = consensus.division();
         RaftPeerId leader = division.getInfo().getLeaderId();
         if (leader == null) {
-            return notPossible("nobody leads");
+            return notPossible("there is no leader");
         }
         if (leader.equals(division.getId())) {
             return handOver(member);
         }
         return RatisPeers.memberId(leader)
                 .map(id -> parts.links().handOver(id, member, parts.timing().request()))
-                .orElseGet(() -> notPossible("the leader is no member"));
+                .orElseGet(() -> notPossible("the leader is not a member"));
     }
 
     /** Waits until the other member leads. That it serves is known when a read barrier has passed through it. */
@@ -134,7 +134,8 @@ final class RaftAdministration implements Administration {
             if (failure == null && now.leader().filter(member::equals).isPresent()) {
                 result.complete(now);
             } else {
-                result.completeExceptionally(new TimeoutException("member " + member + " is not seen to lead"));
+                result.completeExceptionally(
+                        new TimeoutException("member " + member + " did not become the leader in time"));
             }
         });
     }
@@ -147,7 +148,7 @@ final class RaftAdministration implements Administration {
         RaftServer.Division division = consensus.division();
         DivisionInfo info = division.getInfo();
         if (!info.isLeaderReady()) {
-            return notPossible("the member that was asked does not lead");
+            return notPossible("the member that received the request is not the leader");
         }
         RaftPeerId target = RaftPeerId.valueOf(member.text());
         if (target.equals(division.getId())) {
@@ -158,11 +159,11 @@ final class RaftAdministration implements Administration {
                 .filter(one -> one.member().equals(member))
                 .toList();
         if (followers.isEmpty()) {
-            return notPossible("there is no such voter: " + member);
+            return notPossible("not a voting member: " + member);
         }
         RaftDetails.Follower follower = followers.getFirst();
         if (follower.sinceAnswer().compareTo(parts.timing().election()) > 0) {
-            return notPossible("member " + member + " does not answer the leader");
+            return notPossible("member " + member + " is not responding to the leader");
         }
         long behind = details.log().last() - follower.matchIndex();
         if (behind > MOST_ENTRIES_BEHIND) {
@@ -179,7 +180,8 @@ final class RaftAdministration implements Administration {
                 .filter(follower -> follower.sinceAnswer().compareTo(Duration.ofSeconds(1)) < 0)
                 .max(later)
                 .map(follower -> handOver(follower.member()))
-                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no other voter answers")));
+                .orElseGet(() -> CompletableFuture.failedFuture(
+                        new IllegalStateException("no other voting member is responding")));
     }
 
     private CompletableFuture<Void> transfer(RaftServer.Division division, RaftPeerId target) {

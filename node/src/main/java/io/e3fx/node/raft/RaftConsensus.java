@@ -299,8 +299,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .map(member -> links.rejectsEntry(member, entryBytes)
                         .thenCompose(rejects -> rejects
                                 ? CompletableFuture.failedFuture(
-                                        new NotCommittedException(NotCommittedException.TOO_LARGE + member
-                                                + ": raise its --max-request-bytes, and its heap if it warns"))
+                                        new NotCommittedException(
+                                                NotCommittedException.TOO_LARGE + member
+                                                        + ": raise its --max-request-bytes, and also its heap if it logs a warning about that"))
                                 : CompletableFuture.completedFuture(null)))
                 .toArray(CompletableFuture<?>[]::new));
     }
@@ -361,13 +362,14 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
         return RatisPeers.memberId(leader)
                 .map(id -> links.propose(id, batch))
-                .orElseGet(() -> CompletableFuture.failedFuture(new NotCommittedException("the leader is no member")));
+                .orElseGet(
+                        () -> CompletableFuture.failedFuture(new NotCommittedException("the leader is not a member")));
     }
 
     /** Puts a batch into the log, if this member leads. */
     private CompletableFuture<Void> takeAsLeader(byte[] batch) {
         if (!division().getInfo().isLeader()) {
-            return CompletableFuture.failedFuture(new NotCommittedException("this member does not lead"));
+            return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));
         }
         return submit(UnsafeByteOperations.unsafeWrap(batch));
     }
@@ -401,8 +403,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 || reply.getException() instanceof LeaderSteppingDownException;
         return CompletableFuture.failedFuture(
                 surelyNot
-                        ? new NotCommittedException("this member does not lead yet, or is just handing over")
-                        : new IOException("the log did not take the batch", reply.getException()));
+                        ? new NotCommittedException("this member is not the leader yet, or is transferring leadership")
+                        : new IOException("the Raft log did not confirm the batch", reply.getException()));
     }
 
     /** The operations beyond proposing and reading. */
@@ -445,7 +447,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         try {
             return server.getDivision(groupId);
         } catch (IOException e) {
-            throw new IllegalStateException("the cluster's group is there from the start", e);
+            throw new IllegalStateException("the Raft group must exist from startup", e);
         }
     }
 
@@ -521,7 +523,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         public void stopped() {
             if (isRunning) {
                 terminationListener.failed(
-                        "Ratis has stopped by itself", new IllegalStateException("the log or the state failed"));
+                        "Ratis stopped unexpectedly",
+                        new IllegalStateException("the Raft log or the state machine failed"));
             }
         }
 

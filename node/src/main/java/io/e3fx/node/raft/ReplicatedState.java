@@ -133,7 +133,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             snapshots.forceArrived();
         } catch (IOException e) {
-            throw new UncheckedIOException("the leader's snapshot cannot be forced to the disk", e);
+            throw new UncheckedIOException("cannot fsync the leader's snapshot", e);
         }
         if (getLifeCycleState() != LifeCycle.State.PAUSED) {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -147,7 +147,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             getLifeCycle().startAndTransition(this::loadSnapshot);
         } catch (Exception e) {
-            observer.failed("the snapshot of the leader cannot be read", e);
+            observer.failed("cannot read the leader's snapshot", e);
             return;
         }
         installedIndex = applied.raftIndex();
@@ -174,8 +174,9 @@ final class ReplicatedState extends BaseStateMachine {
     private void warnOfLittleRoom(long keyBytes) {
         if (keyBytes > heap.roomForKeys()) {
             log.warn(
-                    "the keys take {} bytes, and this heap has room for {}: the cluster refuses more"
-                            + " until keys are deleted or this member is started with more (e3fx up --memory, or -Xmx)",
+                    "the keys use {} bytes, and this heap limits them to {}: the cluster rejects more"
+                            + " data until keys are deleted or this member is restarted with more heap (e3fx up"
+                            + " --memory, or -Xmx)",
                     keyBytes,
                     heap.roomForKeys());
         }
@@ -201,7 +202,7 @@ final class ReplicatedState extends BaseStateMachine {
             schedule.applied(batch.commands().size(), data.size());
         } catch (NoRoomException | RuntimeException e) {
             // A member that is down is better than one that differs.
-            observer.failed("entry " + entry.getIndex() + " of the log cannot be applied", e);
+            observer.failed("cannot apply Raft log entry " + entry.getIndex(), e);
             return CompletableFuture.failedFuture(e);
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
@@ -227,7 +228,7 @@ final class ReplicatedState extends BaseStateMachine {
         try {
             advance(index);
         } catch (IllegalStateException e) {
-            observer.failed("entry " + index + " of the log cannot be applied", e);
+            observer.failed("cannot apply Raft log entry " + index, e);
             throw e;
         }
         applied = new Applied(applied.state(), index, term);
@@ -238,7 +239,7 @@ final class ReplicatedState extends BaseStateMachine {
     private void advance(long raftIndex) {
         if (raftIndex != newestIndex + 1) {
             throw new IllegalStateException(
-                    "the state holds entry " + newestIndex + ", and those behind it are missing");
+                    "the state machine is at entry " + newestIndex + ", and the entries after it are missing");
         }
         newestIndex = raftIndex;
     }
@@ -251,7 +252,7 @@ final class ReplicatedState extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (!logThread.isInterrupted()) {
-            observer.failed("the log cannot be written", cause);
+            observer.failed("cannot write the Raft log", cause);
         }
     }
 

@@ -19,19 +19,19 @@ public final class CallMetrics {
     CallMetrics(PrometheusRegistry registry) {
         started = Counter.builder()
                 .name("grpc_server_started")
-                .help("Calls that began, over gRPC and its JSON gateway.")
+                .help("Total number of RPCs started, over gRPC and its JSON gateway.")
                 .labelNames("grpc_type", "grpc_service", "grpc_method")
                 .withoutExemplars()
                 .register(registry);
         handled = Counter.builder()
                 .name("grpc_server_handled")
-                .help("Calls that ended, by their status.")
+                .help("Total number of RPCs completed, by status.")
                 .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
                 .withoutExemplars()
                 .register(registry);
         handling = Histogram.builder()
                 .name("grpc_server_handling_seconds")
-                .help("Time from the start of a call to its end.")
+                .help("Latency of RPCs from start to completion.")
                 .labelNames("grpc_type", "grpc_service", "grpc_method")
                 .classicOnly()
                 .classicUpperBounds(SECONDS)
@@ -44,7 +44,7 @@ public final class CallMetrics {
     private static Counter bytes(String name, String way, PrometheusRegistry registry) {
         return Counter.builder()
                 .name(name)
-                .help("Bytes of messages " + way + " clients of the v3 API.")
+                .help("Total bytes of messages " + way + " v3 API clients.")
                 .withoutExemplars()
                 .register(registry);
     }

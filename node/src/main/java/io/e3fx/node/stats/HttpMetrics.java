@@ -53,7 +53,7 @@ public final class HttpMetrics {
     HttpMetrics(PrometheusRegistry registry) {
         durations = Histogram.builder()
                 .name("e3fx_http_request_duration_seconds")
-                .help("Time from a request's head to the end of its answer, without watches.")
+                .help("Latency from the request headers to the end of the response, excluding watches.")
                 .labelNames("endpoint", "method", "code")
                 .classicOnly()
                 .classicUpperBounds(SECONDS)
@@ -90,7 +90,7 @@ public final class HttpMetrics {
         SortedMap<String, Long> received = new TreeMap<>();
         CounterSnapshot.Builder failed = CounterSnapshot.builder()
                 .name("etcd_http_failed")
-                .help("Requests about keys that failed, without watches.");
+                .help("Total number of failed key requests, excluding watches.");
         SortedMap<String, Sum> succeeded = new TreeMap<>();
         for (HistogramDataPointSnapshot point : durations.collect().getDataPoints()) {
             Labels labels = point.getLabels();
@@ -114,7 +114,7 @@ public final class HttpMetrics {
     private static MetricSnapshot received(SortedMap<String, Long> counts) {
         CounterSnapshot.Builder received = CounterSnapshot.builder()
                 .name("etcd_http_received")
-                .help("Requests about keys that were answered, without watches.");
+                .help("Total number of completed key requests, excluding watches.");
         counts.forEach((method, count) -> received.dataPoint(CounterDataPointSnapshot.builder()
                 .labels(Labels.of("method", method))
                 .value(count)
@@ -125,7 +125,7 @@ public final class HttpMetrics {
     private static MetricSnapshot succeeded(SortedMap<String, Sum> sums) {
         HistogramSnapshot.Builder succeeded = HistogramSnapshot.builder()
                 .name("etcd_http_successful_duration_seconds")
-                .help("Time of requests about keys that succeeded, without watches.");
+                .help("Latency of successful key requests, excluding watches.");
         sums.forEach((method, sum) -> succeeded.dataPoint(sum.point(Labels.of("method", method))));
         return succeeded.build();
     }

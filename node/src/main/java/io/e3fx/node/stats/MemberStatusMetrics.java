@@ -26,17 +26,17 @@ final class MemberStatusMetrics {
     }
 
     private void identity(MemberStatus.Identity identity) {
-        info("etcd_server_id", "This member.", "server_id", identity.memberId());
-        gauge("etcd_server_is_learner", "1 when this member is a learner.", identity.isLearner() ? 1 : 0);
+        info("etcd_server_id", "The ID of this member.", "server_id", identity.memberId());
+        gauge("etcd_server_is_learner", "1 if this member is a learner, 0 otherwise.", identity.isLearner() ? 1 : 0);
         info(
                 "etcd_server_version",
-                "The release of etcd whose API this member serves.",
+                "The etcd version whose API this member serves.",
                 "server_version",
                 identity.serverVersion());
         if (!identity.clusterVersion().isEmpty()) {
             info(
                     "etcd_cluster_version",
-                    "The version that all members speak.",
+                    "The cluster version, which all members support.",
                     "cluster_version",
                     identity.clusterVersion());
         }
@@ -45,82 +45,91 @@ final class MemberStatusMetrics {
     private void raft(MemberStatus.Raft raft) {
         gauge(
                 "etcd_server_has_leader",
-                "1 when a leader is known.",
+                "1 if a leader is known, 0 otherwise.",
                 raft.role() == MemberStatus.Role.LEADERLESS ? 0 : 1);
-        gauge("etcd_server_is_leader", "1 when this member leads.", raft.role() == MemberStatus.Role.LEADER ? 1 : 0);
-        counter("etcd_server_leader_changes_seen", "How often somebody became leader.", raft.leaderChanges());
-        gauge("e3fx_raft_term", "The current term.", raft.raftTerm());
+        gauge(
+                "etcd_server_is_leader",
+                "1 if this member is the leader, 0 otherwise.",
+                raft.role() == MemberStatus.Role.LEADER ? 1 : 0);
+        counter("etcd_server_leader_changes_seen", "The number of leader changes seen.", raft.leaderChanges());
+        gauge("e3fx_raft_term", "The current Raft term.", raft.raftTerm());
         gauge(
                 "etcd_server_proposals_pending",
-                "Commands of this member's clients that are not answered yet.",
+                "The number of pending proposals from this member's clients.",
                 raft.pendingProposals());
         counter(
                 "etcd_server_proposals_failed",
-                "Commands of this member's clients that failed.",
+                "Total number of failed proposals from this member's clients.",
                 raft.failedProposals());
         counter(
                 "etcd_server_proposals_committed",
-                "The raftIndex that a majority has on the disk.",
+                "The highest Raft index that a majority has synced to disk.",
                 raft.log().committed());
         counter(
                 "etcd_server_proposals_applied",
-                "The raftIndex of this member's state.",
+                "The highest Raft index that this member has applied.",
                 raft.log().applied());
         gauge(
                 "e3fx_raft_first_index",
-                "The oldest entry of the log.",
+                "The index of the oldest entry in the Raft log.",
                 raft.log().first());
         gauge(
                 "e3fx_raft_flushed_index",
-                "The raftIndex up to which the log is on this member's disk.",
+                "The highest Raft index that this member has synced to disk.",
                 raft.log().flushed());
         gauge(
                 "e3fx_raft_snapshot_index",
-                "The raftIndex of the newest snapshot, -1 for none.",
+                "The Raft index of the latest snapshot, or -1 if there is none.",
                 raft.log().snapshot());
     }
 
     private void store(MemberStatus.Store store) {
-        gauge("e3fx_store_etcd_index", "The newest index of the keyspace.", store.etcdIndex());
-        gauge("e3fx_store_keys", "Keys with a value.", store.keys());
-        gauge("e3fx_store_bytes", "What the keys take in memory.", store.bytes());
+        gauge("e3fx_store_etcd_index", "The current index of the v2 keyspace.", store.etcdIndex());
+        gauge("e3fx_store_keys", "The number of v2 keys, excluding directories.", store.keys());
+        gauge("e3fx_store_bytes", "Memory used by the v2 keys, in bytes.", store.bytes());
         gauge(
                 "e3fx_store_history_bytes",
-                "What the events take in memory that watchers can begin with.",
+                "Memory used by the v2 event history for watchers, in bytes.",
                 store.historyBytes());
-        gauge("etcd_debugging_store_watchers", "Watchers that wait.", store.watchers());
+        gauge("etcd_debugging_store_watchers", "The number of active watchers.", store.watchers());
         operations(
                 "etcd_debugging_store_reads",
-                "Reads through this member.",
+                "Total number of reads through this member.",
                 of(store, MemberStatus.Kind.READ),
                 MemberStatus.Operation::times);
         operations(
                 "etcd_debugging_store_reads_failed",
-                "Reads through this member that found nothing.",
+                "Total number of reads through this member that found no key.",
                 of(store, MemberStatus.Kind.READ),
                 MemberStatus.Operation::refused);
         operations(
                 "etcd_debugging_store_writes",
-                "Writes of the cluster.",
+                "Total number of writes in the cluster.",
                 of(store, MemberStatus.Kind.WRITE),
                 MemberStatus.Operation::times);
         operations(
                 "etcd_debugging_store_writes_failed",
-                "Writes of the cluster that were refused.",
+                "Total number of rejected writes in the cluster.",
                 of(store, MemberStatus.Kind.WRITE),
                 MemberStatus.Operation::refused);
         counter(
                 "etcd_debugging_store_expires",
-                "Nodes that went when their time was over.",
+                "Total number of expired keys and directories.",
                 of(store, MemberStatus.Kind.EXPIRY).stream()
                         .mapToLong(MemberStatus.Operation::times)
                         .sum());
     }
 
     private void mvcc(MemberStatus.Mvcc mvcc) {
-        gauge("etcd_debugging_mvcc_current_revision", "The newest revision of the v3 keys.", mvcc.revision());
-        gauge("etcd_mvcc_db_total_size_in_bytes", "What the v3 keys and their history take in memory.", mvcc.bytes());
-        gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The same: nothing of it is free.", mvcc.bytes());
+        gauge("etcd_debugging_mvcc_current_revision", "The current revision of the v3 store.", mvcc.revision());
+        gauge(
+                "etcd_mvcc_db_total_size_in_bytes",
+                "Memory used by the v3 keys and their history, in bytes.",
+                mvcc.bytes());
+        gauge(
+                "etcd_mvcc_db_total_size_in_use_in_bytes",
+                "Equal to the total size, because the store has no free pages.",
+                mvcc.bytes());
         gauge(
                 "etcd_server_quota_backend_bytes",
                 "The effective quota of the v3 keys and their history.",

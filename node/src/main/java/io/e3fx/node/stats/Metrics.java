@@ -28,21 +28,20 @@ public final class Metrics {
     private final PeerMetrics peers = new PeerMetrics(registry);
     private final RuntimeMetrics runtime = new RuntimeMetrics();
     private final DistributionDataPoint logForced =
-            disk("etcd_disk_wal_fsync_duration_seconds", "Time of forcing the log to the disk.");
-    private final DistributionDataPoint snapshotTaken = disk(
-            "etcd_debugging_snap_save_total_duration_seconds",
-            "Time of writing a snapshot and forcing it to the disk.");
+            disk("etcd_disk_wal_fsync_duration_seconds", "Latency of Raft log fsync calls.");
+    private final DistributionDataPoint snapshotTaken =
+            disk("etcd_debugging_snap_save_total_duration_seconds", "Latency of writing and fsyncing a snapshot.");
     private final DistributionDataPoint entryApplied = disk(
-            "etcd_disk_backend_commit_duration_seconds",
-            "Time of applying a log entry to the store, which is in memory.");
+            "etcd_disk_backend_commit_duration_seconds", "Latency of applying a log entry to the in-memory store.");
     private final CounterDataPoint watchRequests =
-            counter("etcd_debugging_store_watch_requests", "Watches that were asked for.");
+            counter("etcd_debugging_store_watch_requests", "Total number of watch requests.");
     private final CounterDataPoint puts =
-            counter("etcd_mvcc_put", "Puts that this member applied, also in transactions.");
-    private final CounterDataPoint deletes =
-            counter("etcd_mvcc_delete", "Range deletions that this member applied, also in transactions.");
+            counter("etcd_mvcc_put", "Total number of puts applied by this member, including those in transactions.");
+    private final CounterDataPoint deletes = counter(
+            "etcd_mvcc_delete",
+            "Total number of range deletes applied by this member, including those in transactions.");
     private final CounterDataPoint txns =
-            counter("etcd_mvcc_txn", "Transactions that this member applied from the log.");
+            counter("etcd_mvcc_txn", "Total number of transactions applied by this member from the log.");
 
     private CounterDataPoint counter(String name, String help) {
         return Counter.builder().name(name).help(help).withoutExemplars().register(registry);

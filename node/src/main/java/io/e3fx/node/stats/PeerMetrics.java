@@ -31,19 +31,19 @@ public final class PeerMetrics {
     PeerMetrics(PrometheusRegistry registry) {
         roundTrips = Histogram.builder()
                 .name("etcd_network_peer_round_trip_time_seconds")
-                .help("Time from sending entries or a heartbeat to a follower to its answer.")
+                .help("Round-trip time of entries and heartbeats sent to a follower.")
                 .labelNames("To")
                 .classicOnly()
                 .classicUpperBounds(SECONDS)
                 .withoutExemplars()
                 .register(registry);
-        sentBytes = counter("etcd_network_peer_sent_bytes", "Bytes of entries sent.", "To")
+        sentBytes = counter("etcd_network_peer_sent_bytes", "Total bytes of entries sent.", "To")
                 .register(registry);
-        receivedBytes = counter("etcd_network_peer_received_bytes", "Bytes of entries received.", "From")
+        receivedBytes = counter("etcd_network_peer_received_bytes", "Total bytes of entries received.", "From")
                 .register(registry);
         failures = counter(
                         "etcd_network_peer_sent_failures",
-                        "Entries and heartbeats that a follower did not answer.",
+                        "Total number of entries and heartbeats that a follower did not respond to.",
                         "To")
                 .register(registry);
     }

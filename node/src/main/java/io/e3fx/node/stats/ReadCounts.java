@@ -51,7 +51,7 @@ public final class ReadCounts {
     }
 
     private Counters counters(Depth depth) {
-        return Objects.requireNonNull(sinceStart.get(depth), "each depth has its counters");
+        return Objects.requireNonNull(sinceStart.get(depth), "counters are required for each depth");
     }
 
     /** The counts of all lives of this member. */

@@ -203,18 +203,16 @@ public final class DataFolder implements AutoCloseable {
         Optional<Identity> known = Identity.read(file);
         if (known.isEmpty()) {
             if (isOfEtcd(log, file.resolveSibling("snap"))) {
-                throw new IOException("data directory "
-                        + dataDir
-                        + " holds the files of etcd itself, which this program does not read; start with an empty directory"
+                throw new IOException("data directory " + dataDir
+                        + " contains etcd's own files, which e3fx cannot read; start with an empty directory"
                         + " and copy the keys from the running etcd");
             }
             if (LogOwner.holdsData(log)
                     || LogOwner.holdsData(file.resolveSibling("wal"))
                     || LogOwner.holdsData(file.resolveSibling("snap"))) {
-                throw new IOException("data directory "
-                        + dataDir
-                        + " holds data but not whose they are (member/identity is missing); restore that file, or start"
-                        + " with an empty directory");
+                throw new IOException("data directory " + dataDir
+                        + " contains data, but member/identity is missing; restore that file, or start with an"
+                        + " empty directory");
             }
             BootstrapResult result = source.identify();
             // Before the identity: with that the entrance is over.
@@ -229,15 +227,8 @@ public final class DataFolder implements AutoCloseable {
                 .filter(claimed -> identity.founding().member(claimed).isPresent())
                 .isPresent();
         if (!identity.name().equals(source.name()) || isSiblings) {
-            throw new IOException("data directory "
-                    + dataDir
-                    + " belongs to member "
-                    + identity.name()
-                    + " ("
-                    + identity.memberId()
-                    + "), not to "
-                    + source.name()
-                    + "; give each member a --data-dir of its own");
+            throw new IOException("data directory " + dataDir + " belongs to member " + identity.name() + " ("
+                    + identity.memberId() + "), not to " + source.name() + "; give each member its own --data-dir");
         }
         return identity;
     }

@@ -37,9 +37,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
 
     public Identity {
         if (joined.isEmpty() && !founders.peerUrlsByName().containsKey(name)) {
-            throw new IllegalArgumentException("member "
-                    + name
-                    + " is not among the founders "
+            throw new IllegalArgumentException("member " + name + " is not among the initial members "
                     + founders.peerUrlsByName().keySet());
         }
     }
@@ -88,7 +86,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
                     valid(DataId.parse(line(lines, "data")), "data"),
                     incarnation));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged: " + e.getMessage(), e);
+            throw new IOException(file + " is corrupt: " + e.getMessage(), e);
         }
     }
 
@@ -120,7 +118,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
     }
 
     private static <T> T valid(Optional<T> value, String key) {
-        return value.orElseThrow(() -> new IllegalArgumentException(key + " is no ID"));
+        return value.orElseThrow(() -> new IllegalArgumentException(key + " is not a valid ID"));
     }
 
     private static List<MemberUrl> urls(String text) {

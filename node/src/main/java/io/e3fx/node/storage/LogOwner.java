@@ -37,21 +37,16 @@ record LogOwner(Path log) {
         if (Files.exists(owner)) {
             String text = Files.readString(owner).strip();
             if (!DataId.parse(text).equals(Optional.of(identity.data()))) {
-                throw new IOException("the log in "
-                        + log
-                        + " is not that of member "
-                        + identity.memberId()
-                        + " but of another data directory; give each member a --wal-dir of its own");
+                throw new IOException("the log in " + log + " belongs to another data directory, not to member "
+                        + identity.memberId() + "; give each member its own --wal-dir");
             }
         } else if (holdsData(log)) {
             write(identity.data()); // From a time when nobody was noted.
         } else {
-            throw new IOException("the log of member "
-                    + identity.memberId()
-                    + " is gone, and its votes with it: there is none in "
-                    + log
-                    + ". Without it the member must not come back: restore it, or remove the member and add it again with"
-                    + " an empty data directory");
+            throw new IOException(
+                    "the log of member " + identity.memberId() + ", which records its votes, is missing from " + log
+                            + ". The member must not rejoin without it: restore the log, or remove the member and"
+                            + " add it again with an empty data directory");
         }
     }
 

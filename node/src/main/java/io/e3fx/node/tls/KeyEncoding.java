@@ -88,13 +88,13 @@ final class KeyEncoding {
         /** The content of the next element. */
         byte[] read(int tag) {
             if (next() != tag) {
-                throw new IllegalArgumentException("not the element that is expected");
+                throw new IllegalArgumentException("unexpected DER element");
             }
             int length = next();
             if (length > 0x80) {
                 int count = length & 0x7f;
                 if (count > 3) {
-                    throw new IllegalArgumentException("too long");
+                    throw new IllegalArgumentException("DER element too long");
                 }
                 length = 0;
                 for (int i = 0; i < count; i++) {
@@ -102,7 +102,7 @@ final class KeyEncoding {
                 }
             }
             if (length > bytes.length - at) {
-                throw new IllegalArgumentException("cut off");
+                throw new IllegalArgumentException("truncated DER element");
             }
             at += length;
             return Arrays.copyOfRange(bytes, at - length, at);
@@ -110,7 +110,7 @@ final class KeyEncoding {
 
         private int next() {
             if (at == bytes.length) {
-                throw new IllegalArgumentException("cut off");
+                throw new IllegalArgumentException("truncated DER element");
             }
             return bytes[at++] & 0xff;
         }

@@ -70,7 +70,7 @@ public final class PeerTls {
 
     private void refused(String reason) {
         if (!reason.equals(lastRefusal.getAndSet(reason))) {
-            LOG.warn("the certificate of a peer is refused: {}", reason);
+            LOG.warn("rejected a peer certificate: {}", reason);
         }
     }
 }

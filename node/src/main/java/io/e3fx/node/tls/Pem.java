@@ -133,7 +133,7 @@ final class Pem {
 
     private static PrivateKey key(Path path, Block block) throws IOException {
         if (block.isEncrypted()) {
-            throw wrong(path, "tls: the private key is encrypted, it must be stored without");
+            throw wrong(path, "tls: the private key is encrypted; store it unencrypted");
         }
         byte[] pkcs8;
         try {
@@ -177,14 +177,14 @@ final class Pem {
                 base64.append(line);
             }
         }
-        throw wrong(path, "tls: the block " + label + " has no end");
+        throw wrong(path, "tls: PEM block " + label + " has no END line");
     }
 
     private static byte[] content(Path path, Block block) throws IOException {
         try {
             return Base64.getDecoder().decode(block.base64());
         } catch (IllegalArgumentException e) {
-            throw wrong(path, "tls: a block is not in base64");
+            throw wrong(path, "tls: a PEM block is not valid base64");
         }
     }
 

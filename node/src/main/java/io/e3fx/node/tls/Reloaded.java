@@ -48,10 +48,10 @@ final class Reloaded<T> {
         }
         try {
             current = new Version<>(stamps, source.read());
-            LOG.info("certificates read again files={}", files);
+            LOG.info("certificates reloaded files={}", files);
         } catch (IOException e) {
             current = new Version<>(stamps, current.value());
-            LOG.warn("certificates could not be read again: {}", e.getMessage());
+            LOG.warn("cannot reload certificates: {}", e.getMessage());
         }
         return current.value();
     }

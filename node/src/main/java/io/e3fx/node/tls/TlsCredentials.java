@@ -93,7 +93,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
                 return keys;
             }
         }
-        throw new IllegalStateException("Java keeps X.509 keys in extended managers");
+        throw new IllegalStateException("no X509ExtendedKeyManager is available");
     }
 
     private static X509ExtendedTrustManager trust(Clients clients, Consumer<String> refused)
@@ -113,7 +113,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
                 return CertificateCheck.of(clients, signed, refused);
             }
         }
-        throw new IllegalStateException("Java checks X.509 certificates by extended managers");
+        throw new IllegalStateException("no X509ExtendedTrustManager is available");
     }
 
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

@@ -38,7 +38,7 @@ public sealed interface TokenSigner {
             if (method.startsWith("HS")) {
                 byte[] secret = privateKey.isPresent() ? UserFile.read(privateKey.get(), Pem.MAX_BYTES) : new byte[0];
                 if (secret.length == 0) {
-                    throw new IOException(method + " needs a priv-key that is not empty");
+                    throw new IOException(method + " requires a non-empty priv-key");
                 }
                 return new Hmac(new SecretKeySpec(secret, "HmacSHA" + method.substring(2)));
             }
@@ -49,7 +49,7 @@ public sealed interface TokenSigner {
             signer.check();
             return signer;
         } catch (GeneralSecurityException e) {
-            throw new IOException("the keys do not fit " + method + ": " + e.getMessage(), e);
+            throw new IOException("the keys are not valid for " + method + ": " + e.getMessage(), e);
         }
     }
 

@@ -42,7 +42,8 @@ public record Expirations(TreePSet<ExpiringKey> due, long bytes) {
     /** Checks that each node has one expiration at most, and that it is here. */
     private static void check(int changed, Collection<ExpiringKey> expected) {
         if (changed != expected.size()) {
-            throw new IllegalStateException("the expirations do not fit the tree: " + expected);
+            throw new IllegalStateException("the expirations do not match the tree: keys="
+                    + expected.stream().map(ExpiringKey::key).toList());
         }
     }
 

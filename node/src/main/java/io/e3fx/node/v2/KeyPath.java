@@ -15,7 +15,7 @@ public record KeyPath(List<Bytes> names) {
         names = List.copyOf(names);
         for (Bytes name : names) {
             if (name.isEmpty() || name.contains('/')) {
-                throw new IllegalArgumentException("not a name in a key: '" + name + "'");
+                throw new IllegalArgumentException("invalid key segment: '" + name + "'");
             }
         }
     }

@@ -27,7 +27,7 @@ public record TextList(List<String> texts, Origin origin) {
     public TextList {
         texts = List.copyOf(texts);
         if (origin == Origin.ABSENT && !texts.isEmpty()) {
-            throw new IllegalArgumentException("texts in a list that was not sent");
+            throw new IllegalArgumentException("an absent list must be empty");
         }
     }
 

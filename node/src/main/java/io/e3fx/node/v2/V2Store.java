@@ -196,7 +196,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         while (store.nextExpiration().filter(at -> !at.isAfter(now)).isPresent()) {
             KeyPath path = store.due().first().key();
             if (!(store.get(path) instanceof Lookup.Found(TreeNode node))) {
-                throw new IllegalStateException("what is due does not exist: " + path);
+                throw new IllegalStateException("an expiring key does not exist: " + path);
             }
             KeyChange.Done done = store.removed(Action.EXPIRE, path, node, now);
             applied.add(done.applied());

@@ -24,7 +24,7 @@ public record V2User(String name, V2PasswordHash password, TextList roles) {
 
     static void checkName(String name) {
         if (name.isEmpty() || name.contains("/")) {
-            throw new IllegalArgumentException("not a name: '" + name + "'");
+            throw new IllegalArgumentException("invalid name: '" + name + "'");
         }
     }
 

@@ -51,7 +51,7 @@ public record Keyspace(
             bytes += version.bytes();
             KeyValue next = i + 1 < versions.size() ? versions.get(i + 1) : null;
             if (next != null && ORDER.compare(version, next) >= 0) {
-                throw new IllegalArgumentException("not behind each other: " + version.key());
+                throw new IllegalArgumentException("versions are out of order: " + version.key());
             }
             boolean isNewest = next == null || !next.key().equals(version.key());
             if (isNewest && !version.isDeletion()) {

@@ -30,7 +30,7 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
     public record Checkpoint(Run run, long remainingSeconds) {
         public Checkpoint {
             if (remainingSeconds < 0) {
-                throw new IllegalArgumentException("not a remaining TTL: " + remainingSeconds);
+                throw new IllegalArgumentException("invalid remaining TTL: " + remainingSeconds);
             }
         }
     }

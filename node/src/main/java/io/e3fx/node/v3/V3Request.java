@@ -149,7 +149,7 @@ public sealed interface V3Request<R extends V3Response> {
     record SetQuota(long member, long quotaBytes) implements OfRoom<V3Response.Done> {
         public SetQuota {
             if (quotaBytes < 0) {
-                throw new IllegalArgumentException("not a quota: " + quotaBytes);
+                throw new IllegalArgumentException("invalid quota: " + quotaBytes);
             }
         }
     }

@@ -220,14 +220,14 @@ class MembershipTest {
 
         assertThatThrownBy(() -> new Membership(three.clusterId(), members, HashTreePSet.empty()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("member ade526d28b1f92f7 stands under the ID 7");
+                .hasMessage("member ade526d28b1f92f7 is stored under the wrong ID 7");
     }
 
     @Test
     void memberThatIsPresentAndRemovedIsRefused() {
         assertThatThrownBy(() -> new Membership(three.clusterId(), three.byId(), HashTreePSet.singleton(ETCD1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("member ade526d28b1f92f7 is removed and can't be present");
+                .hasMessage("member ade526d28b1f92f7 is listed as both removed and present");
     }
 
     @Test

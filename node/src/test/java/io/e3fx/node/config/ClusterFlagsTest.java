@@ -61,7 +61,7 @@ class ClusterFlagsTest {
                         .warnings())
                 .containsExactly(
                         "--feature-gates: \"LeaseCheckpoint\" is ignored; use NAME=true or NAME=false.",
-                        "--feature-gates: \"SetMemberLocalAddr\" has no effect; this member lacks that feature.",
+                        "--feature-gates: \"SetMemberLocalAddr\" has no effect; this member does not have that feature.",
                         "LeaseCheckpointPersist has no effect without LeaseCheckpoint.");
     }
 

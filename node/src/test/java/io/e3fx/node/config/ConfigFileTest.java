@@ -152,8 +152,9 @@ class ConfigFileTest {
     @Test
     void aKeyOfAnotherVersionIsAWarningUnlessSomebodyReliesOnIt() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
-                .containsExactly("--memory-mlock has no effect: it configures a part of etcd that this member lacks.");
-        assertThat(refused("discovery-endpoints: x").line()).contains("--discovery-endpoints can't be used");
+                .containsExactly(
+                        "--memory-mlock has no effect: it configures an etcd feature that this member does not have.");
+        assertThat(refused("discovery-endpoints: x").line()).contains("--discovery-endpoints cannot be used");
     }
 
     @Test
@@ -236,7 +237,8 @@ class ConfigFileTest {
                 .extracting(NodeUrl::text)
                 .containsExactly("http://localhost:2379");
         assertThat(run.warnings())
-                .containsExactly(file() + " has no advertise-client-urls: clients are told http://localhost:2379.");
+                .containsExactly(
+                        file() + " has no advertise-client-urls: advertising http://localhost:2379 to clients.");
     }
 
     @Test
@@ -254,7 +256,7 @@ class ConfigFileTest {
         assertThat(run.warnings())
                 .containsExactly("All settings come from "
                         + file()
-                        + ", ignored are --name, --max-wals, --auto-tls, ETCD_DATA_DIR, ETCD_NAME.");
+                        + "; ignoring --name, --max-wals, --auto-tls, ETCD_DATA_DIR, ETCD_NAME.");
     }
 
     @Test
@@ -287,23 +289,23 @@ class ConfigFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "nam: x | line 1: unknown key \"nam\" (the nearest is name).",
-                "name: x~Name: y | line 2: unknown key \"Name\" (the nearest is name).",
-                "client-transport: {} | line 1: unknown key \"client-transport\" (the nearest is client-transport-security).",
+                "nam: x | line 1: unknown key \"nam\" (did you mean name?).",
+                "name: x~Name: y | line 2: unknown key \"Name\" (did you mean name?).",
+                "client-transport: {} | line 1: unknown key \"client-transport\" (did you mean client-transport-security?).",
                 "version: true | line 1: unknown key \"version\".",
                 "config-file: x | line 1: unknown key \"config-file\".",
                 "1: x | line 1: unknown key \"1\".",
-                "[a]: x | line 1: a key must be one text.",
-                "cert-file: x | line 1: cert-file belongs into client-transport-security, as cert-file.",
-                "peer-key-file: x | line 1: peer-key-file belongs into peer-transport-security, as key-file.",
+                "[a]: x | line 1: a key must be a single value.",
+                "cert-file: x | line 1: cert-file belongs under client-transport-security, as cert-file.",
+                "peer-key-file: x | line 1: peer-key-file belongs under peer-transport-security, as key-file.",
                 "client-transport-security: {allowed-cn: x} | line 1: unknown key \"allowed-cn\".",
                 "client-transport-security: x | line 1: client-transport-security must have the form 'key: value'.",
                 "- a | line 1: the file must have the form 'key: value'.",
                 "abc | line 1: the file must have the form 'key: value'.",
-                "name: x~~name: x | line 3: name stands there twice.",
-                "name: [a] | line 1: name must be one text.",
-                "name: {a: b} | line 1: name must be one text.",
-                "cors: [[a]] | line 1: an entry of cors must be one text.",
+                "name: x~~name: x | line 3: name is specified twice.",
+                "name: [a] | line 1: name must be a single value.",
+                "name: {a: b} | line 1: name must be a single value.",
+                "cors: [[a]] | line 1: an entry of cors must be a single value.",
                 "heartbeat-interval: abc | line 1: invalid value \"abc\" for heartbeat-interval: parse error.",
                 "heartbeat-interval: -1 | line 1: invalid value \"-1\" for heartbeat-interval: parse error.",
                 "heartbeat-interval: 0x10 | line 1: invalid value \"0x10\" for heartbeat-interval: parse error.",
@@ -328,7 +330,7 @@ class ConfigFileTest {
         assertThat(refused("heartbeat-interval: 0").line())
                 .isEqualTo(
                         "error verifying flags, --heartbeat-interval must be >0 (set to 0ms). See 'e3fx node --help'.");
-        assertThat(refused("proxy: 'on'").line()).contains("--proxy can't be used");
+        assertThat(refused("proxy: 'on'").line()).contains("--proxy cannot be used");
     }
 
     @Test
@@ -349,7 +351,7 @@ class ConfigFileTest {
     @Test
     void bytesThatAreNoTextAreRefused() throws Exception {
         Files.write(file(), new byte[] {'n', 'a', 'm', 'e', ':', ' ', (byte) 0x80});
-        assertThat(refusedFile(file()).line()).contains(file() + ": not UTF-8.");
+        assertThat(refusedFile(file()).line()).contains(file() + ": not valid UTF-8.");
 
         assertThat(refused("\u0000\u0001\u0002").line())
                 .contains(file() + ": special characters are not allowed.")
@@ -359,7 +361,7 @@ class ConfigFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"[", "{a: ", "- ", "? "})
     void bracketsInBracketsEndAtALimit(String bracket) throws Exception {
-        assertThat(refused(bracket.repeat(1000)).line()).contains("more than 16 levels");
+        assertThat(refused(bracket.repeat(1000)).line()).contains("nested deeper than 16 levels");
     }
 
     @Test
@@ -372,7 +374,7 @@ class ConfigFileTest {
 
         assertThat(refused(text.toString()).line())
                 .contains("Number of aliases for non-scalar nodes exceeds the specified max=50");
-        assertThat(refused("cors: &x [*x]").line()).contains("an entry of cors must be one text");
+        assertThat(refused("cors: &x [*x]").line()).contains("an entry of cors must be a single value");
     }
 
     private Path file() {

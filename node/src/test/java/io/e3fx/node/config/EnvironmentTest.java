@@ -75,7 +75,7 @@ class EnvironmentTest {
                 "ETCD_HEARTBEAT_INTERVAL | 0 | --heartbeat-interval must be >0 (set to 0ms).",
                 "ETCD_LISTEN_CLIENT_URLS | http://127.0.0.1:1 | --advertise-client-urls is required when --listen-client-urls is set explicitly.",
                 "ETCD_CONFIG_FILE | /nosuch/x.yml | open /nosuch/x.yml: no such file or directory.",
-                "ETCD_PROXY | on | --proxy can't be used: proxy mode is not supported, every member takes every request."
+                "ETCD_PROXY | on | --proxy cannot be used: proxy mode is not supported; every member accepts every request."
             })
     void whatIsWrongInAVariableEndsWithStatus1(String variable, String value, String reason) {
         var refused = refused(Map.of(variable, value));
@@ -101,15 +101,15 @@ class EnvironmentTest {
                                 "PATH", "/bin"))
                         .warnings())
                 .containsExactly(
-                        "unrecognized environment variable ETCD_LISTEN_CLIENT_URL (the nearest is ETCD_LISTEN_CLIENT_URLS).",
-                        "unrecognized environment variable ETCD_NAM (the nearest is ETCD_NAME).",
+                        "unrecognized environment variable ETCD_LISTEN_CLIENT_URL (did you mean ETCD_LISTEN_CLIENT_URLS?).",
+                        "unrecognized environment variable ETCD_NAM (did you mean ETCD_NAME?).",
                         "unrecognized environment variable ETCD_VERSION.");
     }
 
     @Test
     void variableWithoutEffectIsOneWarning() throws Exception {
         assertThat(run(Map.of("ETCD_MAX_WALS", "7")).warnings())
-                .containsExactly("--max-wals has no effect: this node looks after the files of its log itself.");
+                .containsExactly("--max-wals has no effect: this member manages its log files automatically.");
     }
 
     @Test

@@ -333,9 +333,9 @@ class InvocationTest {
         assertThat(run("--max-wals", "7", "--enable-pprof", "--max-wals=8", "--logger=zap")
                         .warnings())
                 .containsExactly(
-                        "--max-wals has no effect: this node looks after the files of its log itself.",
+                        "--max-wals has no effect: this member manages its log files automatically.",
                         "--enable-pprof has no effect: this member has no Go profiles; use the JDK's tools.",
-                        "--logger has no effect: the log has one form, text in lines.");
+                        "--logger has no effect: the only log format is plain text.");
     }
 
     @Test

@@ -20,7 +20,7 @@ class RefusedInvocationTest {
             value = {
                 "-nosuchflag | flag provided but not defined: -nosuchflag",
                 "--nosuchflag=1 | flag provided but not defined: -nosuchflag",
-                "--NAME=x | flag provided but not defined: -NAME (the nearest is -name)",
+                "--NAME=x | flag provided but not defined: -NAME (did you mean -name?)",
                 "--- | bad flag syntax: ---",
                 "---name | bad flag syntax: ---name",
                 "--=x | bad flag syntax: --=x",
@@ -78,7 +78,7 @@ class RefusedInvocationTest {
                 "--listen-client-urls= | --advertise-client-urls is required when --listen-client-urls is set explicitly.",
                 "--log-outputs stderr,default | multi logoutput for \"default\" is not supported yet.",
                 "--log-outputs= | unknown log-output \"\" (only supports \"default\", \"stderr\", \"stdout\" and files).",
-                "--peer-auto-tls --peer-client-cert-auth --listen-peer-urls=https://localhost:1 | --peer-auto-tls cannot authenticate members; give --peer-cert-file and --peer-key-file.",
+                "--peer-auto-tls --peer-client-cert-auth --listen-peer-urls=https://localhost:1 | --peer-auto-tls cannot authenticate members; set --peer-cert-file and --peer-key-file.",
                 "--logger=foo | unknown logger option \"foo\".",
                 "--heartbeat-interval 0 | --heartbeat-interval must be >0 (set to 0ms).",
                 "--election-timeout 0 | --election-timeout must be >0 (set to 0ms).",
@@ -107,11 +107,11 @@ class RefusedInvocationTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--listen-peer-urls=unix://localhost:1 | --listen-peer-urls has unix://localhost:1, but local sockets are not supported between members, use an http or https URL.",
-                "--listen-peer-urls=unixs://localhost:1 | --listen-peer-urls has unixs://localhost:1, but local sockets are not supported between members, use an http or https URL.",
-                "--discovery=http://h:1/x | --discovery can't be used: discovery is not supported in this version, name the members with --initial-cluster.",
-                "--proxy=on | --proxy can't be used: proxy mode is not supported, every member takes every request.",
-                "--discovery-endpoints=h:1 | --discovery-endpoints can't be used: discovery is not supported in this version, name the members with --initial-cluster."
+                "--listen-peer-urls=unix://localhost:1 | --listen-peer-urls contains unix://localhost:1, but Unix sockets are not supported between members; use an http or https URL.",
+                "--listen-peer-urls=unixs://localhost:1 | --listen-peer-urls contains unixs://localhost:1, but Unix sockets are not supported between members; use an http or https URL.",
+                "--discovery=http://h:1/x | --discovery cannot be used: discovery is not supported in this version; specify the members with --initial-cluster.",
+                "--proxy=on | --proxy cannot be used: proxy mode is not supported; every member accepts every request.",
+                "--discovery-endpoints=h:1 | --discovery-endpoints cannot be used: discovery is not supported in this version; specify the members with --initial-cluster."
             })
     void whatSomebodyMayRelyOnAndIsMissingIsRefusedNotIgnored(String word, String reason) {
         var refused = refused(word);

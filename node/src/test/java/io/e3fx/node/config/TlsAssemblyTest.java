@@ -112,8 +112,8 @@ class TlsAssemblyTest {
         assertThat(run(Stream.of("--client-crl-file=r.pem", "--client-cert-allowed-hostname=h"))
                         .warnings())
                 .containsExactly(
-                        "--client-crl-file doesn't count: without --client-cert-auth no client is asked for a certificate.",
-                        "--client-cert-allowed-hostname doesn't count: without --client-cert-auth no client is asked for a certificate.");
+                        "--client-crl-file has no effect: client certificates are not requested without --client-cert-auth.",
+                        "--client-cert-allowed-hostname has no effect: client certificates are not requested without --client-cert-auth.");
     }
 
     @Test

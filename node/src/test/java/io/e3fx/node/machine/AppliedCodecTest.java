@@ -142,7 +142,7 @@ class AppliedCodecTest {
 
         assertThatThrownBy(() -> restore(other))
                 .isInstanceOf(CorruptDataException.class)
-                .hasMessage("data format 4, this program knows those up to 3");
+                .hasMessage("unsupported data format 4; this release supports formats up to 3");
     }
 
     @Test
@@ -151,7 +151,7 @@ class AppliedCodecTest {
 
         assertThatThrownBy(() -> restore(other))
                 .isInstanceOf(CorruptDataException.class)
-                .hasMessage("not a snapshot of e3fx");
+                .hasMessage("not an e3fx snapshot");
     }
 
     @Test
@@ -161,7 +161,7 @@ class AppliedCodecTest {
 
         assertThatThrownBy(() -> restore(damaged))
                 .isInstanceOf(CorruptDataException.class)
-                .hasMessage("the snapshot's digest is wrong");
+                .hasMessage("the snapshot's checksum does not match");
     }
 
     @Test

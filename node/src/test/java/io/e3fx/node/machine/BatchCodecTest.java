@@ -140,7 +140,7 @@ class BatchCodecTest {
     void moreBytesThanExpectedAreCorrupt() {
         byte[] whole = BatchCodec.encode(allCommands());
 
-        assertCorrupt(Arrays.copyOf(whole, whole.length + 1), "more data than expected");
+        assertCorrupt(Arrays.copyOf(whole, whole.length + 1), "unexpected trailing data");
     }
 
     @ParameterizedTest
@@ -149,30 +149,30 @@ class BatchCodecTest {
         byte[] bytes = BatchCodec.encode(allCommands());
         bytes[0] = (byte) version;
 
-        assertCorrupt(bytes, "data format " + version + ", this program knows those up to 3");
+        assertCorrupt(bytes, "unsupported data format " + version + "; this release supports formats up to 3");
     }
 
     @ParameterizedTest
     @CsvSource({
         // version, member, incarnation, sequence, count; then tag, seconds, nanoseconds and so on
-        "01 01 01 01 01 00 00 00, an unknown command: 0",
-        "01 01 01 01 01 7f 00 00, an unknown command: 127",
-        "01 01 01 01 01 ff 00 00, an unknown command: 255",
-        "01 01 01 01 01 01 00 00 00 00, an unknown content: 0",
-        "01 01 01 01 01 01 00 00 00 05, an unknown content: 5",
-        "01 01 01 01 01 01 00 00 00 02 02, neither true nor false: 2",
-        "01 01 01 01 01 04 00 00 00 02 00, a directory where only a file can be",
-        "01 01 01 01 01 05 00 00 00 00 00 02 00, a directory where only a file can be",
-        "01 01 01 01 01 01 00 00 01 00 02 00, not a key",
-        "01 01 01 01 01 01 00 00 01 01 2f 02 00, not a key",
-        "01 01 01 01 01 06 00 00 00 04 46 49 4c 46, an unknown Deletion",
-        "01 01 01 01 01 09 00 00 01 00 01 01 61, not a URL",
-        "01 01 01 01 00, not a batch",
-        "01 01 01 01 ff ff ff ff 0f, not a count: 4294967295",
-        "01 01 01 01 ff ff ff ff ff ff ff ff ff 01, not a count: -1",
-        "01 ff ff ff ff ff ff ff ff ff ff 01, a number that does not end",
-        "01 01 01 01 01 08 ff ff ff ff ff ff ff ff ff 01 00, not a time",
-        "01 01 01 01 01 08 fe ff ff ff ff ff ff ff ff 01 ff ff ff ff ff ff ff ff 7f, not a time",
+        "01 01 01 01 01 00 00 00, unknown command: 0",
+        "01 01 01 01 01 7f 00 00, unknown command: 127",
+        "01 01 01 01 01 ff 00 00, unknown command: 255",
+        "01 01 01 01 01 01 00 00 00 00, unknown content type: 0",
+        "01 01 01 01 01 01 00 00 00 05, unknown content type: 5",
+        "01 01 01 01 01 01 00 00 00 02 02, invalid boolean: 2",
+        "01 01 01 01 01 04 00 00 00 02 00, found a directory where a file is required",
+        "01 01 01 01 01 05 00 00 00 00 00 02 00, found a directory where a file is required",
+        "01 01 01 01 01 01 00 00 01 00 02 00, invalid key",
+        "01 01 01 01 01 01 00 00 01 01 2f 02 00, invalid key",
+        "01 01 01 01 01 06 00 00 00 04 46 49 4c 46, unknown Deletion",
+        "01 01 01 01 01 09 00 00 01 00 01 01 61, invalid URL",
+        "01 01 01 01 00, invalid batch",
+        "01 01 01 01 ff ff ff ff 0f, invalid count: 4294967295",
+        "01 01 01 01 ff ff ff ff ff ff ff ff ff 01, invalid count: -1",
+        "01 ff ff ff ff ff ff ff ff ff ff 01, unterminated varint",
+        "01 01 01 01 01 08 ff ff ff ff ff ff ff ff ff 01 00, invalid timestamp",
+        "01 01 01 01 01 08 fe ff ff ff ff ff ff ff ff 01 ff ff ff ff ff ff ff ff 7f, invalid timestamp",
     })
     void whatCannotBeIsCorrupt(String hex, String message) {
         assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), message);
@@ -189,7 +189,7 @@ class BatchCodecTest {
                 "01 01 01 01 01 09 00 00 01 00 ff ff ff ff 07",
             })
     void hugeLengthIsCorruptAndTakesNoMemory(String hex) {
-        assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), "not a batch");
+        assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), "invalid batch");
     }
 
     @ParameterizedTest

@@ -37,8 +37,8 @@ class HeapTest {
         assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
                 .isInstanceOf(NoRoomException.class)
-                .hasMessage("the keys of the cluster take 193 MiB, too much for a heap of 384 MiB:"
-                        + " start this member with -Xmx769m or more, or a local cluster with 'e3fx up --memory 769m'");
+                .hasMessage("the cluster's keys use 193 MiB, too much for a heap of 384 MiB: start this member"
+                        + " with -Xmx769m or more, or a local cluster with 'e3fx up --memory 769m'");
     }
 
     @Test

@@ -54,8 +54,9 @@ class KeyLimitTest {
         assertThat(error.code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
         assertThat(error.etcdIndex()).isZero();
         assertThat(error.cause())
-                .hasToString("etcdserver: no space: the keys would take 437 bytes, and the heap of member m0"
-                        + " has room for 168: delete keys, or give the members more heap (e3fx up --memory, or -Xmx)");
+                .hasToString(
+                        "etcdserver: no space: the keys would use 437 bytes, but the heap of member m0"
+                                + " limits them to 168: delete keys, or give the members more heap (e3fx up --memory, or -Xmx)");
     }
 
     @Test
@@ -85,7 +86,7 @@ class KeyLimitTest {
 
         assertThat(state.apply(set("/a", "v".repeat(most))).outcome()).isInstanceOf(KeyOutcome.Done.class);
         assertThat(refusal(state, set("/a", "v".repeat(most + 1))).cause().toString())
-                .contains("the heap of a member has room for 16777216");
+                .contains("the heap of a member limits them to 16777216");
     }
 
     @Test
@@ -186,16 +187,15 @@ class KeyLimitTest {
         State withBoth = done(withUser, set("/a", VALUE));
         assertThat(withBoth.v2().auth().bytes()).isEqualTo(userBytes);
         assertThat(refusal(withBoth, set("/a", VALUE + "v")).cause().toString())
-                .contains("the keys would take 712 bytes");
+                .contains("the keys would use 712 bytes");
 
         State.Transition<?> refused =
                 with(EMPTY_BYTES + ENTRY, done(room, set("/a", VALUE))).apply(new Command.ChangeAuth(user, NOW));
         assertThat(refused.outcome())
-                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.NoRoom("etcdserver: no space: keys, users and roles"
-                        + " would take 711 bytes, and the heap of"
-                        + " member m0 has room for 437: delete"
-                        + " keys, or give the members more heap"
-                        + " (e3fx up --memory, or -Xmx)")));
+                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.NoRoom(
+                        "etcdserver: no space: keys, users and roles would use 711 bytes, but the heap of"
+                                + " member m0 limits them to 437: delete keys, or give the members more heap (e3fx up"
+                                + " --memory, or -Xmx)")));
         assertThat(refused.next().v2().auth()).isEqualTo(Auth.UNTOUCHED);
     }
 

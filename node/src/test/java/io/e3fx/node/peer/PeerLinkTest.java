@@ -262,7 +262,7 @@ final class PeerLinkTest {
                 }
             });
             link = network.link(MEMBER);
-            assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "another release");
+            assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "an incompatible release");
         }
     }
 

@@ -80,9 +80,9 @@ class InitialSnapshotTest {
         try (RaftCluster cluster = new RaftCluster(folder.resolve("new"), 1, NO_SNAPSHOTS)) {
             cluster.initial = Optional.of(new InitialSnapshot(saved));
             Files.delete(saved);
-            assertRefused(cluster, "there is no --initial-snapshot");
+            assertRefused(cluster, "--initial-snapshot " + saved + " does not exist");
             Files.writeString(saved, "something else");
-            assertRefused(cluster, "not a snapshot");
+            assertRefused(cluster, "not an e3fx snapshot");
             byte[] damaged = whole.clone();
             damaged[damaged.length - 40] ^= 1;
             Files.write(saved, damaged);

@@ -14,7 +14,7 @@ class NoJmxTest {
     void beansAreThereAgainAfterTheStart() {
         try (var _ = NoJmx.duringStart()) {
             assertThatThrownBy(MBeanServerFactory::newMBeanServer)
-                    .hasMessageContaining("no beans while a member starts");
+                    .hasMessageContaining("JMX is disabled while a member starts");
         }
 
         assertThat(MBeanServerFactory.newMBeanServer().getMBeanCount()).isPositive();

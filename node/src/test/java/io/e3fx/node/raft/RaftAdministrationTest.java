@@ -92,8 +92,8 @@ class RaftAdministrationTest {
                     "the leader misses " + down,
                     () -> follower(cluster, leader, down).sinceAnswer().compareTo(cluster.election) > 0);
             for (MemberId asked : List.of(leader, other)) {
-                assertRefused(cluster, asked, down, "does not answer the leader");
-                assertRefused(cluster, asked, new MemberId(7), "there is no such voter: 7");
+                assertRefused(cluster, asked, down, "is not responding to the leader");
+                assertRefused(cluster, asked, new MemberId(7), "not a voting member: 7");
             }
             assertThat(cluster.leader()).isEqualTo(leader);
             cluster.set(other, "/still", "writable");
@@ -105,7 +105,7 @@ class RaftAdministrationTest {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId alone = cluster.ids().getFirst();
             cluster.start(alone);
-            assertRefused(cluster, alone, alone, "nobody leads");
+            assertRefused(cluster, alone, alone, "there is no leader");
         }
     }
 

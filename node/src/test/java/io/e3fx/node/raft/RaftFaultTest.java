@@ -172,7 +172,7 @@ class RaftFaultTest {
                         folder.resolve("missing").resolve("file"));
             }
             fill(cluster, id);
-            assertThat(cluster.failures.getFirst()).startsWith("the log cannot be written");
+            assertThat(cluster.failures.getFirst()).startsWith("cannot write the Raft log");
         }
     }
 
@@ -184,7 +184,7 @@ class RaftFaultTest {
             cluster.set(id, "/a", "1");
             Files.delete(openFile(id));
             fill(cluster, id);
-            assertThat(cluster.failures.getFirst()).startsWith("Ratis has stopped by itself");
+            assertThat(cluster.failures.getFirst()).startsWith("Ratis stopped unexpectedly");
         }
     }
 

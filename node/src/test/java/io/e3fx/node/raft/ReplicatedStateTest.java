@@ -38,9 +38,10 @@ class ReplicatedStateTest {
         state.notifyTermIndexUpdated(1, 0);
         state.notifyTermIndexUpdated(1, 1);
 
-        assertThatThrownBy(() -> state.notifyTermIndexUpdated(1, 3)).hasMessageContaining("the state holds entry 1");
+        assertThatThrownBy(() -> state.notifyTermIndexUpdated(1, 3))
+                .hasMessageContaining("the state machine is at entry 1");
 
-        assertThat(failures).containsExactly("entry 3 of the log cannot be applied");
+        assertThat(failures).containsExactly("cannot apply Raft log entry 3");
         assertThat(state.applied().raftIndex()).isEqualTo(1);
     }
 
@@ -70,7 +71,7 @@ class ReplicatedStateTest {
 
         state.notifyLogFailed(new IOException("No space left on device"), null);
 
-        assertThat(failures).containsExactly("the log cannot be written");
+        assertThat(failures).containsExactly("cannot write the Raft log");
     }
 
     private ReplicatedState state(Path folder) throws IOException {

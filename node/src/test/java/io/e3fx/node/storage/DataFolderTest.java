@@ -61,7 +61,7 @@ class DataFolderTest {
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> open(new Flags("a", "t", PAIR)))
-                .withMessageContaining(dataDir + " holds the files of etcd itself");
+                .withMessageContaining(dataDir + " contains etcd's own files");
         assertThat(member(file)).exists();
     }
 
@@ -151,7 +151,7 @@ class DataFolderTest {
         open(new Flags("a", "t", PAIR)).close();
         assertRefused(
                 new Flags("b", "t", PAIR),
-                "data directory %s belongs to member a (%s), not to b; give each member a --data-dir of its own"
+                "data directory %s belongs to member a (%s), not to b; give each member its own --data-dir"
                         .formatted(dataDir, A));
     }
 
@@ -162,7 +162,7 @@ class DataFolderTest {
         assertThat(new Flags("a", "t", swapped).memberId()).contains(B);
         assertRefused(
                 new Flags("a", "t", swapped),
-                "data directory %s belongs to member a (%s), not to a; give each member a --data-dir of its own"
+                "data directory %s belongs to member a (%s), not to a; give each member its own --data-dir"
                         .formatted(dataDir, A));
     }
 
@@ -277,7 +277,7 @@ class DataFolderTest {
     void aDamagedIdentityIsRefusedAndKept() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.writeString(member("identity"), "nonsense");
-        assertRefused(new Flags("a", "t", PAIR), member("identity") + " is damaged: ");
+        assertRefused(new Flags("a", "t", PAIR), member("identity") + " is corrupt: ");
         assertThat(member("identity")).hasContent("nonsense");
     }
 
@@ -302,7 +302,7 @@ class DataFolderTest {
             }
             assertRefused(
                     new Flags("a", "t", PAIR),
-                    "the log of member " + A + " is gone",
+                    "the log of member " + A + ", which records its votes, is missing",
                     member("wal").toString(),
                     "remove the member and add it again");
         }
@@ -312,7 +312,7 @@ class DataFolderTest {
     void aMemberDoesNotStartWithAnotherWalDirThanItHad() throws Exception {
         Path fast = temporary.resolve("fast");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
-        assertRefused(new Flags("a", "t", PAIR), "the log of member " + A + " is gone");
+        assertRefused(new Flags("a", "t", PAIR), "the log of member " + A + ", which records its votes, is missing");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
         Path moved = temporary.resolve("moved");
         Files.move(fast, moved);
@@ -320,7 +320,7 @@ class DataFolderTest {
         Files.writeString(moved.resolve("owner"), "77");
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> open(Optional.of(moved), new Flags("a", "t", PAIR)))
-                .withMessageContaining("not that of member " + A);
+                .withMessageContaining("belongs to another data directory, not to member " + A);
     }
 
     /** Power may fail between any two steps of the first start. */

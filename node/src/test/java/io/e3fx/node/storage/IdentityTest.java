@@ -120,7 +120,7 @@ class IdentityTest {
     void aMemberThatIsNoFounderIsRefused() {
         assertThatThrownBy(() -> founder("c", "token", PAIR, 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("member c is not among the founders [a, b]");
+                .hasMessage("member c is not among the initial members [a, b]");
     }
 
     @Test
@@ -133,14 +133,14 @@ class IdentityTest {
         assertThat(joined.founding()).isEqualTo(A.founding());
         assertThat(joined.startedAt(0).memberId()).isEqualTo(given);
         damage("member=.*", "member=no", joined);
-        assertDamaged("member is no ID");
+        assertDamaged("member is not a valid ID");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "token", "incarnation", "data", "founder.a"})
     void aMissingLineIsSaidInOneLine(String key) throws Exception {
         damage("(?m)^" + key + "=.*\n", "");
-        assertDamaged(key.equals("founder.a") ? "member a is not among the founders [b]" : key);
+        assertDamaged(key.equals("founder.a") ? "member a is not among the initial members [b]" : key);
     }
 
     @ParameterizedTest
@@ -190,7 +190,7 @@ class IdentityTest {
     private void assertDamaged(String reason) {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> Identity.read(file()))
-                .withMessageStartingWith(file() + " is damaged: ")
+                .withMessageStartingWith(file() + " is corrupt: ")
                 .withMessageContaining(reason)
                 .satisfies(e -> assertThat(e.getMessage()).hasLineCount(1));
     }

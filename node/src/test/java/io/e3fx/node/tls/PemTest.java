@@ -53,8 +53,8 @@ class PemTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "rsa-encrypted.key | tls: the private key is encrypted, it must be stored without",
-                "rsa-pkcs1-encrypted.key | tls: the private key is encrypted, it must be stored without",
+                "rsa-encrypted.key | tls: the private key is encrypted; store it unencrypted",
+                "rsa-pkcs1-encrypted.key | tls: the private key is encrypted; store it unencrypted",
                 "ca.pem | tls: found a certificate rather than a key in the PEM for the private key",
                 "revoked.crl | tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input",
                 "make.sh | tls: failed to find any PEM data in key input"
@@ -87,8 +87,8 @@ class PemTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "-----BEGIN CERTIFICATE----- | tls: the block CERTIFICATE has no end",
-                "-----BEGIN CERTIFICATE-----~?~-----END CERTIFICATE----- | tls: a block is not in base64",
+                "-----BEGIN CERTIFICATE----- | tls: PEM block CERTIFICATE has no END line",
+                "-----BEGIN CERTIFICATE-----~?~-----END CERTIFICATE----- | tls: a PEM block is not valid base64",
                 "-----BEGIN CERTIFICATE-----~AAAA~-----END CERTIFICATE----- | x509: malformed certificate",
                 "-----BEGIN CERTIFICATE-----~-----END CERTIFICATE----- | x509: malformed certificate"
             })

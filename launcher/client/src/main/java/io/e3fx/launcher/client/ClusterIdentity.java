@@ -105,7 +105,7 @@ public final class ClusterIdentity {
     public synchronized void answered(Endpoint member, Optional<String> told, OptionalLong index, long leastIndex)
             throws OtherClusterException {
         if (told.isPresent() && id.isPresent() && !told.equals(id)) {
-            throw new OtherClusterException("another cluster answers: " + told.get() + " instead of " + id.get());
+            throw new OtherClusterException("cluster ID mismatch: got " + told.get() + ", expected " + id.get());
         }
         if (index.isPresent() && index.getAsLong() < leastIndex) {
             rollbacks.putIfAbsent(member, new Rollback(leastIndex, index.getAsLong()));
@@ -115,7 +115,7 @@ public final class ClusterIdentity {
             Rollback rollback =
                     rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
             throw new OtherClusterException(
-                    "the cluster went back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
+                    "the cluster was rolled back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
         }
         id = id.or(() -> told);
         newestIndex = Math.max(newestIndex, index.orElse(0));

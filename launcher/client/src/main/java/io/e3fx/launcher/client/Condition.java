@@ -13,10 +13,10 @@ public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
 
     public Condition {
         if (prevIndex.isEmpty() && prevValue.isEmpty()) {
-            throw new IllegalArgumentException("a condition needs an index or a value");
+            throw new IllegalArgumentException("a condition requires an index or a value");
         }
         if (prevIndex.isPresent() && prevIndex.getAsLong() <= 0) {
-            throw new IllegalArgumentException("a modifiedIndex is positive: " + prevIndex.getAsLong());
+            throw new IllegalArgumentException("modifiedIndex must be positive: " + prevIndex.getAsLong());
         }
         if (prevValue.isPresent() && prevValue.get().isEmpty()) {
             throw new IllegalArgumentException("the v2 API cannot compare with an empty value");

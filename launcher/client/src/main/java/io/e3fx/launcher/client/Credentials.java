@@ -13,7 +13,7 @@ public record Credentials(String user, String password) {
 
     public Credentials {
         if (user.isEmpty() || user.contains(":")) {
-            throw new IllegalArgumentException("the name of a user is not empty and has no colon: " + user);
+            throw new IllegalArgumentException("the user name must not be empty or contain a colon: " + user);
         }
     }
 

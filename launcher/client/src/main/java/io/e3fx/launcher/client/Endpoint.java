@@ -28,7 +28,7 @@ public record Endpoint(URI uri) {
             throw new IllegalArgumentException("URL must not contain a user");
         }
         if (uri.getHost() == null && !WITH_UNDERSCORE.matcher(authority).matches()) {
-            throw new IllegalArgumentException("URL has no usable host: " + uri);
+            throw new IllegalArgumentException("URL has no valid host: " + uri);
         }
         String path = uri.getRawPath();
         boolean hasPath = path != null && !path.isEmpty() && !path.equals("/");
@@ -51,7 +51,7 @@ public record Endpoint(URI uri) {
         try {
             return new Endpoint(new URI(url.contains("://") ? url : "http://" + url));
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("not a URL: " + url, e);
+            throw new IllegalArgumentException("invalid URL: " + url, e);
         }
     }
 

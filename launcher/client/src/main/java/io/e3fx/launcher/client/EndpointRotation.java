@@ -46,7 +46,7 @@ public final class EndpointRotation {
 
     private static List<Endpoint> checked(List<Endpoint> endpoints) {
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("a client needs an endpoint");
+            throw new IllegalArgumentException("at least one endpoint is required");
         }
         return List.copyOf(endpoints);
     }
@@ -105,7 +105,7 @@ public final class EndpointRotation {
     /** Clears the thread's mark and makes the exception that stands for it. */
     public static InterruptedException interruption(IOException e) {
         boolean marked = Thread.interrupted();
-        InterruptedException interruption = new InterruptedException(marked ? "interrupted" : "interrupted already");
+        InterruptedException interruption = new InterruptedException(marked ? "interrupted" : "interrupted during I/O");
         interruption.initCause(e);
         return interruption;
     }

@@ -26,23 +26,23 @@ public final class FailureText {
             }
         }
         return switch (failure) {
-            case HttpConnectTimeoutException _ -> "no connection in time";
-            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "no connection in time";
-            case SSLHandshakeException e -> "no TLS: " + tlsProblem(text(e));
+            case HttpConnectTimeoutException _ -> "connection timed out";
+            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "connection timed out";
+            case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(text(e));
             case ConnectException e ->
                 e.getMessage() == null || e.getMessage().startsWith("Connection refused")
                         ? "connection refused"
                         : text(e);
-            default -> isCut(failure) ? "the connection was closed before the answer was complete" : text(failure);
+            default -> isCut(failure) ? "the connection was closed before the response was complete" : text(failure);
         };
     }
 
     private static String tlsProblem(String text) {
         if (text.contains("PKIX path")) {
-            return "its certificate does not lead to a trusted one";
+            return "the server certificate is not signed by a trusted CA";
         }
         return text.contains("certificate_required") || text.contains("bad_certificate")
-                ? "it wants another certificate of the client"
+                ? "the server requires a valid client certificate"
                 : text;
     }
 

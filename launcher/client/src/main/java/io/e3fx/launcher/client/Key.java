@@ -26,7 +26,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
 
     public Key {
         if (SEPARATORS.indexOf(separator) < 0) {
-            throw new IllegalArgumentException("not a separator: " + separator);
+            throw new IllegalArgumentException("invalid separator: " + separator);
         }
         if (bytes.isEmpty()) {
             separator = SLASH;

@@ -27,7 +27,7 @@ public record Mutation(List<Group> groups) {
         public Group {
             writes = List.copyOf(writes);
             if (writes.isEmpty()) {
-                throw new IllegalArgumentException("a group has a write");
+                throw new IllegalArgumentException("a group must contain at least one write");
             }
         }
 

@@ -82,7 +82,7 @@ public sealed interface Ttl {
     record Seconds(long seconds) implements Ttl {
         public Seconds {
             if (seconds < 0) {
-                throw new IllegalArgumentException("a TTL is not negative: " + seconds);
+                throw new IllegalArgumentException("TTL must not be negative: " + seconds);
             }
         }
 

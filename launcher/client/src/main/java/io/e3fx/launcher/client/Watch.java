@@ -22,7 +22,7 @@ public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
 
     public Watch {
         if (waitIndex.isPresent() && waitIndex.getAsLong() < 0) {
-            throw new IllegalArgumentException("waitIndex is not negative: " + waitIndex.getAsLong());
+            throw new IllegalArgumentException("waitIndex must not be negative: " + waitIndex.getAsLong());
         }
     }
 

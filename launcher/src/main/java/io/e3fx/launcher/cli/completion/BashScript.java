@@ -12,7 +12,7 @@ record BashScript(Completion completion) {
     List<String> lines() {
         String program = completion.program();
         List<String> lines = new ArrayList<>();
-        lines.add("# bash completion of " + program + "; try: source <(" + program + " completion bash)");
+        lines.add("# bash completion for " + program + "; try: source <(" + program + " completion bash)");
         lines.addAll(completion.names().posix(program));
         lines.addAll(List.of(
                 "_" + program + "() {",

@@ -14,7 +14,7 @@ record FishScript(Completion completion) {
     List<String> lines() {
         String program = completion.program();
         List<String> lines = new ArrayList<>();
-        lines.add("# fish completion of " + program + "; try: " + program + " completion fish | source");
+        lines.add("# fish completion for " + program + "; try: " + program + " completion fish | source");
         lines.addAll(completion.names().fish(program));
         lines.addAll(path(program));
         lines.addAll(cluster(program));

@@ -15,7 +15,7 @@ record ZshScript(Completion completion) {
         String program = completion.program();
         List<String> lines = new ArrayList<>();
         lines.add("#compdef " + program);
-        lines.add("# zsh completion of " + program + "; try: source <(" + program + " completion zsh)");
+        lines.add("# zsh completion for " + program + "; try: source <(" + program + " completion zsh)");
         lines.addAll(completion.names().posix(program));
         lines.addAll(List.of(
                 "_" + program + "() {",
@@ -58,7 +58,7 @@ record ZshScript(Completion completion) {
                 "    esac",
                 "    (( $#choices )) && _describe '" + program + "' choices",
                 "}",
-                "# From a folder of functions this is the function itself, when it is called for the first time.",
+                "# When autoloaded from fpath, this file is the function body on the first call.",
                 "if [[ $funcstack[1] == _" + program + " ]]; then",
                 "    _" + program + " \"$@\"",
                 "else",

@@ -39,7 +39,7 @@ final class Arguments {
             throw CtlException.arguments("value required");
         }
         if (bytes.length > MAX_VALUE_BYTES) {
-            throw CtlException.arguments("value too long: members take " + MAX_VALUE_BYTES + " bytes at most");
+            throw CtlException.arguments("value too long: members accept at most " + MAX_VALUE_BYTES + " bytes");
         }
         try {
             return StandardCharsets.UTF_8
@@ -48,7 +48,8 @@ final class Arguments {
                     .toString();
         } catch (CharacterCodingException e) {
             throw CtlException.arguments(
-                    "value is no text in UTF-8, and the API could not give it back: encode it first, as base64 does");
+                    "value is not valid UTF-8, so the API could not return it: encode it first, for"
+                            + " example with base64");
         }
     }
 }

@@ -11,11 +11,11 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx ctl auth}: whether users and roles count. */
 @Command(
         name = "auth",
-        description = "Switch authentication on and off.",
+        description = "Enable or disable authentication.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "Before it is on there must be a user root: e3fx ctl user add root",
+            "The root user must exist before you enable it: run 'e3fx ctl user add root'.",
             "",
             "Examples:",
             "  e3fx ctl auth enable",
@@ -41,8 +41,8 @@ final class AuthCommand implements Callable<Integer> {
     @Command(
             name = "enable",
             description = {
-                "Switch authentication on.",
-                "Who does not say who it is then has the role guest, which may read and write all keys."
+                "Enable authentication.",
+                "Unauthenticated requests then use the guest role, which can read and write all keys."
             })
     int enable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
             throws InterruptedException {
@@ -56,7 +56,7 @@ final class AuthCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "disable", description = "Switch authentication off.")
+    @Command(name = "disable", description = "Disable authentication.")
     int disable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
             throws InterruptedException {
         if (!Arguments.list(arguments).isEmpty()) {

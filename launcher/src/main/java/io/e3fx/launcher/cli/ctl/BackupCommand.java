@@ -34,7 +34,7 @@ final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return ctl.fail("backup is not supported: it copies etcd's files, and a member's are others here."
-                + " Stop a member and copy its whole data directory instead.");
+        return ctl.fail("backup is not supported: it copies etcd's files, and e3fx members use a different"
+                + " format. Stop a member and copy its whole data directory instead.");
     }
 }

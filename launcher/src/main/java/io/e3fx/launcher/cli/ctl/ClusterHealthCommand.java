@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl cluster-health}: asks each member whether it is in touch with a leader. */
 @Command(
         name = "cluster-health",
-        description = "Check whether each member is healthy; the exit status is 5 if one is not.",
+        description = "Check the health of each member; exit with status 5 if any is unhealthy.",
         footer = {"", "Examples:", "  e3fx ctl cluster-health", "  e3fx ctl cluster-health -f"})
 final class ClusterHealthCommand implements Callable<Integer> {
 

@@ -14,7 +14,7 @@ final class ConditionOptions {
     /** Absent when there is neither a value nor an index; an empty value and index 0 count as none, as in etcdctl. */
     static Optional<Condition> condition(@Nullable String prevValue, long prevIndex) throws CtlException {
         if (prevIndex < 0) {
-            throw CtlException.arguments("an index is not negative: " + prevIndex);
+            throw CtlException.arguments("the index must not be negative: " + prevIndex);
         }
         Optional<String> value = Optional.ofNullable(prevValue).filter(text -> !text.isEmpty());
         OptionalLong index = prevIndex > 0 ? OptionalLong.of(prevIndex) : OptionalLong.empty();

@@ -30,35 +30,36 @@ final class ConnectionOptions {
     @Option(
             names = {"-C", "--endpoints", "--endpoint", "--peers"},
             paramLabel = "URL[,URL]",
-            description = "The members to ask (default: $ETCDCTL_ENDPOINTS, else " + DEFAULT_ENDPOINTS + ").")
+            description = "Client URLs of the members (default: $ETCDCTL_ENDPOINTS, or " + DEFAULT_ENDPOINTS + ").")
     private @Nullable String endpoints;
 
-    @Option(names = "--no-sync", description = "Ask only these, do not learn the other members first.")
+    @Option(names = "--no-sync", description = "Use only these endpoints; do not discover the other members first.")
     private boolean noSync;
 
     @Option(
             names = {"-u", "--username"},
             paramLabel = "NAME[:PASSWORD]",
-            description = "Who asks; a missing password is asked for (default: $ETCDCTL_USERNAME, else nobody).")
+            description = "User to authenticate as; prompts if the password is omitted (default:"
+                    + " $ETCDCTL_USERNAME, or none).")
     private @Nullable String username;
 
     @Option(
             names = "--cert-file",
             paramLabel = "FILE",
-            description = "PEM certificate to show to the members (default: $ETCDCTL_CERT_FILE).")
+            description = "Client certificate in PEM format (default: $ETCDCTL_CERT_FILE).")
     private @Nullable String certFile;
 
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "PEM key of that certificate (default: $ETCDCTL_KEY_FILE).")
+            description = "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY_FILE).")
     private @Nullable String keyFile;
 
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description =
-                    "PEM certificates that the members' must lead to (default: $ETCDCTL_CA_FILE, else those that Java trusts).")
+            description = "CA certificates in PEM format for verifying the members (default: $ETCDCTL_CA_FILE,"
+                    + " or Java's trust store).")
     private @Nullable String caFile;
 
     @Option(
@@ -66,8 +67,8 @@ final class ConnectionOptions {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = GoTypes.Time.class,
-            description =
-                    "How long a member may take to begin its answer, such as 500ms or 1m30s; 0: any time (default: ${DEFAULT-VALUE}).")
+            description = "Timeout for a member to start responding, such as 500ms or 1m30s; 0 disables it"
+                    + " (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ofSeconds(2);
 
     @Option(
@@ -75,17 +76,17 @@ final class ConnectionOptions {
             paramLabel = "TIME",
             defaultValue = "5s",
             converter = GoTypes.Time.class,
-            description =
-                    "How long a request may take over all members; watches are exempt (default: ${DEFAULT-VALUE}).")
+            description = "Total timeout for a request across all members, except for watches (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Duration totalTimeout = Duration.ofSeconds(5);
 
-    @Option(names = "--debug", description = "Show each request as a curl command, on standard error.")
+    @Option(names = "--debug", description = "Print each request as a curl command to standard error.")
     private boolean debug;
 
     @Option(
             names = {"-D", "--discovery-srv"},
             paramLabel = "DOMAIN",
-            description = "Not supported: name the members with --endpoints.")
+            description = "Not supported: specify the members with --endpoints.")
     private @Nullable String discoverySrv;
 
     // Says nothing without --discovery-srv, and is accepted as by etcdctl.
@@ -117,7 +118,7 @@ final class ConnectionOptions {
     List<Endpoint> endpoints() {
         if (present(discoverySrv, "ETCDCTL_DISCOVERY_SRV").isPresent()) {
             throw new IllegalArgumentException(
-                    "--discovery-srv is not supported: name the members with --endpoints URL[,URL]");
+                    "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]");
         }
         return Endpoint.parseList(named().orElse(DEFAULT_ENDPOINTS));
     }
@@ -126,8 +127,8 @@ final class ConnectionOptions {
     Optional<String> advice(EtcdException e) {
         return named().isPresent() || !CtlErrors.isConnection(e)
                 ? Optional.empty()
-                : Optional.of(
-                        "Nobody said where the cluster is: name it with -C URL[,URL] or $ETCDCTL_ENDPOINTS, or start one with 'e3fx up'.");
+                : Optional.of("No endpoints were specified: use -C URL[,URL] or $ETCDCTL_ENDPOINTS, or start a"
+                        + " cluster with 'e3fx up'.");
     }
 
     /**

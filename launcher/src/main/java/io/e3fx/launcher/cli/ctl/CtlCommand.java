@@ -24,17 +24,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "ctl",
         description = {
-            "Keys and members from the command line, like etcdctl with ETCDCTL_API=2.",
+            "Manage keys and members, like etcdctl with ETCDCTL_API=2.",
             "It has the same commands, options, output and exit statuses.",
-            "Commands that only v3 has, such as put, use the v3 API: see 'e3fx etcdctl'."
+            "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'."
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {
             "0:done",
-            "1:bad arguments, or a command about members, users or roles failed",
-            "2:no connection",
-            "3:no such command",
+            "1:invalid arguments, or a member, user or role command failed",
+            "2:the connection failed",
+            "3:unknown command",
             "4:the request failed",
             "5:the cluster is not healthy"
         },
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "  e3fx ctl ls -r -p --sort /",
             "  e3fx ctl watch -f -r /",
             "",
-            "Options stand before the command they belong to: e3fx ctl -o json ls -r /"
+            "Global options go before the command: e3fx ctl -o json ls -r /"
         })
 final class CtlCommand implements Callable<Integer> {
 

@@ -53,12 +53,13 @@ final class CtlErrors {
     /** A line of advice that etcdctl does not give, or nothing. */
     static String advice(EtcdException e) {
         if (e instanceof OutcomeUnknownException) {
-            return "It may have been done all the same: look before you repeat it.\n";
+            return "The request may have been applied anyway: check before you retry.\n";
         }
         boolean isTrustMissing = e instanceof UnavailableException unavailable
                 && unavailable.attempts().stream().anyMatch(a -> a.kind() == Attempt.Kind.NOT_TRUSTED);
         return isTrustMissing
-                ? "Say with --ca-file whom to trust, and with --cert-file and --key-file who asks, if members want to know.\n"
+                ? "Specify the CA certificate with --ca-file, and a client certificate with"
+                        + " --cert-file and --key-file if the members require one.\n"
                 : "";
     }
 

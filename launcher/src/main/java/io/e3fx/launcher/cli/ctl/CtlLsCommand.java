@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl ls [KEY]}: prints the keys of a directory, one a line. */
 @Command(
         name = "ls",
-        description = "Print the keys of a directory, one a line.",
+        description = "List the keys in a directory, one per line.",
         footer = {
             "",
             "Hidden keys (names beginning with _) are not listed.",
@@ -31,7 +31,7 @@ final class CtlLsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "All keys below, too.")
+            description = "List keys recursively.")
     private boolean recursive;
 
     @Option(names = "-p", description = "Append a slash to directories.")
@@ -39,7 +39,7 @@ final class CtlLsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quorum"},
-            description = "Read through consensus.")
+            description = "Use a quorum (linearizable) read.")
     private boolean quorum;
 
     @Parameters(paramLabel = "[KEY]", hideParamSyntax = true, description = "The directory (default: /).")

@@ -46,7 +46,7 @@ final class CtlMemberCommand implements Callable<Integer> {
         return CtlExitCode.OK;
     }
 
-    @Command(name = "list", description = "List the members and say which one leads.")
+    @Command(name = "list", description = "List the members and show which one is the leader.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         if (!Arguments.list(arguments).isEmpty()) {
             return ctl.refuse("No arguments accepted");
@@ -74,15 +74,15 @@ final class CtlMemberCommand implements Callable<Integer> {
     @Command(
             name = "add",
             description = {
-                "Add a member, and print what it has to be started with.",
-                "Start it at once: until then the cluster counts one member that does not answer."
+                "Add a member and print the settings to start it with.",
+                "Start it immediately: until then the cluster counts it as an unavailable member."
             })
     int add(
             @Parameters(
                             paramLabel = "NAME PEERURL",
                             hideParamSyntax = true,
                             arity = "0..*",
-                            description = "The new member's name, and where the others will reach it.")
+                            description = "The new member's name and peer URL.")
                     @Nullable
                     List<String> arguments)
             throws InterruptedException {
@@ -105,13 +105,13 @@ final class CtlMemberCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "update", description = "Change where the other members reach one.")
+    @Command(name = "update", description = "Update the peer URLs of a member.")
     int update(
             @Parameters(
                             paramLabel = "ID PEERURL[,PEERURL]",
                             hideParamSyntax = true,
                             arity = "0..*",
-                            description = "The member's ID as 'member list' shows it, and its new URLs.")
+                            description = "The member's ID from 'member list', and its new peer URLs.")
                     @Nullable
                     List<String> arguments)
             throws InterruptedException {
@@ -129,13 +129,13 @@ final class CtlMemberCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "remove", description = "Remove a member, which then ends.")
+    @Command(name = "remove", description = "Remove a member, which then exits.")
     int remove(
             @Parameters(
                             paramLabel = "ID",
                             hideParamSyntax = true,
                             arity = "0..*",
-                            description = "The member's ID as 'member list' shows it.")
+                            description = "The member's ID from 'member list'.")
                     @Nullable
                     List<String> arguments)
             throws InterruptedException {

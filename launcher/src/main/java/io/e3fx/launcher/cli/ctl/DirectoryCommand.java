@@ -15,15 +15,15 @@ final class DirectoryCommand implements Callable<Integer> {
     enum Kind {
         MKDIR(
                 "mkdir",
-                "Create a directory; it is an error if there is anything of that name.",
+                "Create a directory; fails if a key or directory with that name exists.",
                 "  e3fx ctl mkdir --ttl 60 /sessions"),
         SETDIR(
                 "setdir",
-                "Create a directory, also in the place of a key; it is an error if there is a directory.",
+                "Create a directory, replacing a key with that name; fails if the directory exists.",
                 "  e3fx ctl setdir /config"),
         UPDATEDIR(
                 "updatedir",
-                "Give a directory a time to live, or without --ttl take it away.",
+                "Set the TTL of a directory, or clear it if --ttl is omitted.",
                 "  e3fx ctl updatedir --ttl 60 /sessions");
 
         private final String commandName;

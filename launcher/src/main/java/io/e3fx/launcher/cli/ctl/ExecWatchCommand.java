@@ -16,11 +16,12 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl exec-watch KEY -- PROGRAM ARGUMENTS}: runs a program at each change. */
 @Command(
         name = ExecWatchCommand.NAME,
-        description = "Run a program at each change of a key, until Ctrl+C.",
+        description = "Run a program whenever a key changes, until Ctrl+C.",
         footer = {
             "",
-            "The program is told by its environment: ETCD_WATCH_ACTION, ETCD_WATCH_KEY,",
-            "ETCD_WATCH_VALUE and ETCD_WATCH_MODIFIED_INDEX. The next change does not wait for it.",
+            "The program receives the event in ETCD_WATCH_ACTION, ETCD_WATCH_KEY,"
+                    + " ETCD_WATCH_VALUE and ETCD_WATCH_MODIFIED_INDEX.",
+            "The next event does not wait for the program to exit.",
             "",
             "Examples:",
             "  e3fx ctl exec-watch /config -- systemctl reload nginx",
@@ -42,7 +43,7 @@ final class ExecWatchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "KEY -- PROGRAM [ARGUMENT...]",
             hideParamSyntax = true,
-            description = "The key or directory, and what to run.")
+            description = "The key or directory to watch, and the program to run.")
     private List<String> arguments = new ArrayList<>();
 
     ExecWatchCommand(CtlCommand ctl) {

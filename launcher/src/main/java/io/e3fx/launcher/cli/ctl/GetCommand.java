@@ -19,12 +19,12 @@ final class GetCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Option(names = "--sort", description = "Sort; of no effect on a key.")
+    @Option(names = "--sort", description = "Sort the result; has no effect on a single key.")
     private boolean sort;
 
     @Option(
             names = {"-q", "--quorum"},
-            description = "Read through consensus.")
+            description = "Use a quorum (linearizable) read.")
     private boolean quorum;
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The key.")

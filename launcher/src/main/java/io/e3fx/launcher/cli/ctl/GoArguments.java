@@ -154,7 +154,7 @@ final class GoArguments {
         for (CommandLine up = command.getParent(); up != null; up = up.getParent()) {
             if (up.getCommandSpec().optionsMap().containsKey(spelled)) {
                 String place = up.getCommandSpec().qualifiedName() + " " + spelled;
-                return new ParameterException(command, problem + "; it stands before the command: " + place);
+                return new ParameterException(command, problem + "; this flag goes before the command: " + place);
             }
         }
         return new ParameterException(command, problem);

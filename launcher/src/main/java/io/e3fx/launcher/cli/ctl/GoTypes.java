@@ -34,11 +34,11 @@ public final class GoTypes {
             }
             try {
                 if (digits.startsWith("-") || digits.startsWith("+")) {
-                    throw new NumberFormatException("two signs");
+                    throw new NumberFormatException("more than one sign");
                 }
                 return Long.parseLong(isNegative ? "-" + digits : digits, base);
             } catch (NumberFormatException e) {
-                throw new TypeConversionException("'" + text + "' is not a whole number");
+                throw new TypeConversionException("'" + text + "' is not an integer");
             }
         }
     }

@@ -12,15 +12,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mk",
         description = {
-            "Create a key; it is an error if there is anything of that name.",
-            "Without VALUE it is all of standard input."
+            "Create a key; fails if a key or directory with that name exists.",
+            "If VALUE is omitted, it is read from standard input."
         },
         footer = {"", "Examples:", "  e3fx ctl mk /locks/job me", "  e3fx ctl mk --in-order /queue task"})
 final class MkCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Option(names = "--in-order", description = "KEY is a directory; the new key in it has the next index as its name.")
+    @Option(
+            names = "--in-order",
+            description = "Create an in-order key in the directory KEY, named after the next index.")
     private boolean inOrder;
 
     @Mixin

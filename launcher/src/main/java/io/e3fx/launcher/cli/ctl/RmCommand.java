@@ -29,22 +29,22 @@ final class RmCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
 
-    @Option(names = "--dir", description = "Also an empty directory.")
+    @Option(names = "--dir", description = "Also remove an empty directory.")
     private boolean dir;
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "Also a directory, with all below it.")
+            description = "Also remove a directory and everything in it.")
     private boolean recursive;
 
-    @Option(names = "--with-value", paramLabel = "VALUE", description = "Only if it has this value.")
+    @Option(names = "--with-value", paramLabel = "VALUE", description = "Only if the current value matches.")
     private @Nullable String prevValue;
 
     @Option(
             names = "--with-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description = "Only if it has this modifiedIndex.")
+            description = "Only if the current modifiedIndex matches.")
     private long prevIndex;
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The key or directory.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx ctl role}: what users may do when authentication is on. */
 @Command(
         name = "role",
-        description = "Add and remove roles, change what they allow.",
+        description = "Add and remove roles, and change their permissions.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -32,21 +32,18 @@ final class RoleCommand implements Callable<Integer> {
 
     /** What may be done with which keys. */
     static final class Permission {
-        @Option(
-                names = "--path",
-                paramLabel = "KEY",
-                description = "The key; with * at the end all keys that begin so.")
+        @Option(names = "--path", paramLabel = "KEY", description = "The key, or a prefix followed by *.")
         private @Nullable String path;
 
-        @Option(names = "--read", description = "Reading.")
+        @Option(names = "--read", description = "Read permission.")
         private boolean read;
 
-        @Option(names = "--write", description = "Writing.")
+        @Option(names = "--write", description = "Write permission.")
         private boolean write;
 
         @Option(
                 names = {"--rw", "--readwrite"},
-                description = "Both.")
+                description = "Read and write permission.")
         private boolean readWrite;
 
         String path() throws CtlException {
@@ -118,7 +115,7 @@ final class RoleCommand implements Callable<Integer> {
         return CtlExitCode.OK;
     }
 
-    @Command(name = "add", description = "Add a role that allows nothing.")
+    @Command(name = "add", description = "Add a role with no permissions.")
     int add(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             if (exists(session, name)) {
@@ -129,7 +126,7 @@ final class RoleCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "get", description = "Show what a role allows.")
+    @Command(name = "get", description = "Show the permissions of a role.")
     int get(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             AuthRole role = session.ask(client -> client.auth().role(name)).value();
@@ -155,7 +152,7 @@ final class RoleCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "remove", description = "Remove a role; users keep its name.")
+    @Command(name = "remove", description = "Remove a role; its name stays in the role lists of users.")
     int remove(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             session.ask(client -> client.auth().removeRole(name));
@@ -163,12 +160,12 @@ final class RoleCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "grant", description = "Allow a role more.")
+    @Command(name = "grant", description = "Grant permissions to a role.")
     int grant(@Mixin Permission permission, @Mixin NameArgument argument) throws InterruptedException {
         return change(permission, argument, AuthClient::grant);
     }
 
-    @Command(name = "revoke", description = "Allow a role less.")
+    @Command(name = "revoke", description = "Revoke permissions from a role.")
     int revoke(@Mixin Permission permission, @Mixin NameArgument argument) throws InterruptedException {
         return change(permission, argument, AuthClient::revoke);
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl set KEY VALUE}: creates or replaces a key and prints its value. */
 @Command(
         name = "set",
-        description = "Create or replace a key; without VALUE it is all of standard input.",
+        description = "Create or replace a key; if VALUE is omitted, it is read from standard input.",
         footer = {
             "",
             "Examples:",
@@ -31,14 +31,14 @@ final class SetCommand implements Callable<Integer> {
     @Mixin
     private TtlOption time = new TtlOption();
 
-    @Option(names = "--swap-with-value", paramLabel = "VALUE", description = "Only if it has this value.")
+    @Option(names = "--swap-with-value", paramLabel = "VALUE", description = "Only if the current value matches.")
     private @Nullable String prevValue;
 
     @Option(
             names = "--swap-with-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description = "Only if it has this modifiedIndex.")
+            description = "Only if the current modifiedIndex matches.")
     private long prevIndex;
 
     @Parameters(paramLabel = "KEY [VALUE]", hideParamSyntax = true, description = "The key and its new value.")

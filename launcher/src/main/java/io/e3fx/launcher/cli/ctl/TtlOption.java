@@ -10,7 +10,7 @@ final class TtlOption {
             names = "--ttl",
             paramLabel = "SECONDS",
             converter = GoTypes.Int.class,
-            description = "Time to live (default: for ever).")
+            description = "TTL in seconds (default: no expiry).")
     private long seconds;
 
     Ttl ttl() {

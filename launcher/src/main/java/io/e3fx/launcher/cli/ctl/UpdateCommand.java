@@ -11,8 +11,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "update",
         description = {
-            "Change the value of a key; it is an error if there is none.",
-            "Without VALUE it is all of standard input; without --ttl a time it had is taken away."
+            "Update the value of a key; fails if the key does not exist.",
+            "If VALUE is omitted, it is read from standard input. If --ttl is omitted, any"
+                    + " existing TTL is cleared."
         },
         footer = {"", "Examples:", "  e3fx ctl update /greeting 'Good morning'"})
 final class UpdateCommand implements Callable<Integer> {

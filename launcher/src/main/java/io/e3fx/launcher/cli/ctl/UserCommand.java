@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx ctl user}: who may ask when authentication is on. */
 @Command(
         name = "user",
-        description = "Add and remove users, change their passwords and roles.",
+        description = "Add and remove users, and change their passwords and roles.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -64,8 +64,8 @@ final class UserCommand implements Callable<Integer> {
     @Command(
             name = "add",
             description = {
-                "Add a user without roles; a missing password is asked for.",
-                "The user root gets the role root, which may do everything."
+                "Add a user with no roles; prompts if the password is omitted.",
+                "The root user gets the root role, which has all permissions."
             })
     int add(
             @Parameters(
@@ -78,7 +78,7 @@ final class UserCommand implements Callable<Integer> {
             throws InterruptedException {
         return ctl.named(Arguments.list(arguments), NO_NAME, (session, text) -> {
             if (text.isEmpty() || text.startsWith(":")) {
-                throw CtlException.arguments("the name of a user is not empty");
+                throw CtlException.arguments("the user name must not be empty");
             }
             Credentials user = ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
             session.ask(client -> client.auth().putUser(user.user(), user.password()));
@@ -117,17 +117,17 @@ final class UserCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "grant", description = "Give a user roles.")
+    @Command(name = "grant", description = "Grant roles to a user.")
     int grant(@Mixin Roles roles, @Mixin NameArgument argument) throws InterruptedException {
         return change(roles, argument, AuthClient::grantRoles);
     }
 
-    @Command(name = "revoke", description = "Take roles from a user.")
+    @Command(name = "revoke", description = "Revoke roles from a user.")
     int revoke(@Mixin Roles roles, @Mixin NameArgument argument) throws InterruptedException {
         return change(roles, argument, AuthClient::revokeRoles);
     }
 
-    @Command(name = "passwd", description = "Change the password of a user; it is asked for.")
+    @Command(name = "passwd", description = "Change the password of a user; prompts for the new one.")
     int passwd(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             String password = ctl.console().readPassword(NEW_PASSWORD);

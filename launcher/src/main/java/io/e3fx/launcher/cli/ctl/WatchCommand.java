@@ -14,10 +14,10 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl watch KEY}: waits for a change, or prints one after the other. */
 @Command(
         name = "watch",
-        description = "Wait for a change of a key and print its new value.",
+        description = "Wait for a key to change and print its new value.",
         footer = {
             "",
-            "Changes of directories themselves are passed over. Ctrl+C ends it with status 0.",
+            "Changes to directories themselves are skipped. Ctrl+C exits with status 0.",
             "",
             "Examples:",
             "  e3fx ctl watch /greeting",
@@ -30,7 +30,7 @@ final class WatchCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--forever"},
-            description = "Go on until Ctrl+C.")
+            description = "Keep watching until Ctrl+C.")
     private boolean forever;
 
     @Mixin

@@ -11,12 +11,12 @@ final class WatchOptions {
             names = "--after-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description = "Begin with what came after this index, also in the past (default: from now on).")
+            description = "Start with the events after this index, including past ones (default: from now on).")
     private long afterIndex;
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "Also all keys below it.")
+            description = "Also watch all keys under the directory.")
     private boolean recursive;
 
     boolean isRecursive() {
@@ -25,7 +25,7 @@ final class WatchOptions {
 
     Watch watch(String key) throws CtlException {
         if (afterIndex < 0) {
-            throw CtlException.arguments("an index is not negative: " + afterIndex);
+            throw CtlException.arguments("the index must not be negative: " + afterIndex);
         }
         Watch watch = recursive ? Watch.subtree(Key.of(key)) : Watch.key(Key.of(key));
         return afterIndex == 0 ? watch : watch.from(afterIndex + 1);

@@ -32,12 +32,12 @@ final class ComposeFile {
             lines.add("    image: " + IMAGE);
             lines.add("    network_mode: host");
             ejection.owner().ifPresent(owner -> {
-                lines.add("    # Whose the data is; not with an engine without root.");
+                lines.add("    # The owner of the data; remove this line for a rootless engine.");
                 lines.add("    user: " + Quoting.yaml(owner));
             });
             lines.add("    stop_grace_period: 10s");
             lines.add("    environment:");
-            lines.add("      # Java names files by the locale.");
+            lines.add("      # Java encodes file names according to the locale.");
             lines.add("      LC_ALL: C.UTF-8");
             lines.add("    volumes:");
             bind(lines, ejection.cluster().folder().toString(), false);

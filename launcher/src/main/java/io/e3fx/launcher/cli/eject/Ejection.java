@@ -62,9 +62,9 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
     /** Comments at the beginning, of ASCII alone. */
     List<String> heading(String use) {
         return List.of(
-                "# The cluster '" + name() + "' of e3fx, without e3fx. " + use,
-                "# The data is the same: first stop the cluster with 'e3fx down " + name() + "'.",
-                "# It names files of e3fx and of Java: eject it again after an update of either.");
+                "# The e3fx cluster '" + name() + "', run without e3fx. " + use,
+                "# It uses the same data: first stop the cluster with 'e3fx down " + name() + "'.",
+                "# It refers to e3fx and Java files: eject it again after updating either.");
     }
 
     private List<String> sh() {
@@ -72,7 +72,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         lines.addAll(heading("Ctrl+C stops its members."));
         lines.addAll(List.of(
                 "set -u",
-                "# Java names files by the locale, and that of C has no letters but those of ASCII.",
+                "# Java encodes file names according to the locale, and the C locale supports only ASCII.",
                 "case $(locale charmap 2>/dev/null) in",
                 "    ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;",
                 "esac",
@@ -141,9 +141,9 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
     }
 
     private List<String> systemd() {
-        List<String> lines = new ArrayList<>(heading("For systemd: a unit for each member, of a user."));
-        lines.add("# Each goes into the file that stands above it, in ~/.config/systemd/user. Then:");
-        lines.add("# systemctl --user daemon-reload, and systemctl --user start each.");
+        List<String> lines = new ArrayList<>(heading("For systemd: one user unit per member."));
+        lines.add("# Save each unit in ~/.config/systemd/user under the file name shown above it. Then run:");
+        lines.add("# systemctl --user daemon-reload, and systemctl --user start for each unit.");
         for (MemberLayout member : members) {
             lines.addAll(List.of(
                     "",
@@ -152,7 +152,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
                     "Description=" + member.name() + " of the cluster " + name(),
                     "",
                     "[Service]",
-                    "# Java names files by the locale.",
+                    "# Java encodes file names according to the locale.",
                     "Environment=LC_ALL=C.UTF-8",
                     "ExecStart=" + systemdLine(command(member)),
                     "Restart=on-failure",

@@ -40,7 +40,7 @@ public final class Table {
     /** Adds a row with a text for each heading. */
     public void row(List<Cell> cells) {
         if (cells.size() != headings.size()) {
-            throw new IllegalArgumentException(cells.size() + " texts for " + headings.size() + " headings");
+            throw new IllegalArgumentException(cells.size() + " cells for " + headings.size() + " columns");
         }
         rows.add(List.copyOf(cells));
     }

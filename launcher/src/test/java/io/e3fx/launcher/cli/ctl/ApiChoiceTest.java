@@ -70,7 +70,8 @@ class ApiChoiceTest {
 
     @Test
     void anUnsupportedV3CommandIsNamed() {
-        assertThat(run(Map.of(), "ctl snapshot save file").err()).startsWith("Error: snapshot is not supported here");
+        assertThat(run(Map.of(), "ctl snapshot save file").err())
+                .startsWith("Error: snapshot is not supported by e3fx");
     }
 
     @Test

@@ -78,7 +78,7 @@ class ConnectionTest {
 
     @Test
     void discoveryIsRefusedWithWhatToDoInstead() {
-        String refusal = "--discovery-srv is not supported: name the members with --endpoints URL[,URL]\n";
+        String refusal = "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]\n";
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 
         assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", refusal));
@@ -94,7 +94,7 @@ class ConnectionTest {
                 .isEqualTo(new CtlRun(1, "", "/no/such.pem: no such file\n"));
         assertThat(ctl("", "--cert-file", "src/test/resources/tls/client-ec.pem", "ls")
                         .err())
-                .contains("a certificate and its key must both be given");
+                .contains("a certificate and its key are both required");
     }
 
     @Test
@@ -154,7 +154,7 @@ class ConnectionTest {
         assertThat(ran.status()).isEqualTo(4);
         assertThat(ran.err())
                 .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0: " + url())
-                .endsWith("It may have been done all the same: look before you repeat it.\n");
+                .endsWith("The request may have been applied anyway: check before you retry.\n");
         assertThat(member.lines()).containsExactly("GET /v2/members", "PUT /v2/keys/k");
     }
 

@@ -116,7 +116,8 @@ class CtlV3Test {
         CtlRun ran = ctl("get", "a", flag);
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).startsWith("Error: " + flag.split("=")[0] + " is not supported here, only by etcdctl");
+        assertThat(ran.err())
+                .startsWith("Error: " + flag.split("=")[0] + " is not supported by e3fx; use etcd's own etcdctl");
     }
 
     @Test
@@ -160,7 +161,7 @@ class CtlV3Test {
     @Test
     void commandsThatOnlyEtcdctlHasAreRefusedByName() {
         assertThat(ctl("snapshot", "save", "x").err())
-                .startsWith("Error: snapshot is not supported here, only by etcdctl");
+                .startsWith("Error: snapshot is not supported by e3fx; use etcd's own etcdctl");
     }
 
     @Test

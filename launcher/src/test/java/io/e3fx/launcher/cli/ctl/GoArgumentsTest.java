@@ -60,7 +60,7 @@ class GoArgumentsTest {
     @CsvSource({
         "ls --nosuch,flag provided but not defined: -nosuch",
         "ls -rp,flag provided but not defined: -rp",
-        "ls -C u,flag provided but not defined: -C; it stands before the command: ctl -C",
+        "ls -C u,flag provided but not defined: -C; this flag goes before the command: ctl -C",
         "--nosuch ls,flag provided but not defined: -nosuch",
         "set --ttl,flag needs an argument: -ttl",
         "-o,flag needs an argument: -o",

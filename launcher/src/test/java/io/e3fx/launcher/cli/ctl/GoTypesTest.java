@@ -25,7 +25,7 @@ class GoTypesTest {
     void whatIsNoWholeNumberIsSaid(String text) {
         assertThatThrownBy(() -> number.convert(text))
                 .isInstanceOf(TypeConversionException.class)
-                .hasMessage("'" + text + "' is not a whole number");
+                .hasMessage("'" + text + "' is not an integer");
     }
 
     @ParameterizedTest

@@ -117,7 +117,7 @@ class TlsFilesTest {
     @Test
     void theKeyOfAnotherCertificateIsNamed() {
         assertThatThrownBy(files("ca", "client-ec", "server-key")::context)
-                .hasMessageContaining("server-key.pem: this is not the key of the certificate");
+                .hasMessageContaining("server-key.pem: the key does not match the certificate");
     }
 
     @Test
@@ -136,7 +136,7 @@ class TlsFilesTest {
         try (V2Client client = client(none)) {
             assertThatThrownBy(client::version)
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("wants another certificate of the client");
+                    .hasMessageContaining("a valid client certificate");
         }
     }
 
@@ -152,7 +152,7 @@ class TlsFilesTest {
                 assertThatThrownBy(client::version)
                         .isInstanceOf(UnavailableException.class)
                         .hasMessageContaining("the connection was closed")
-                        .hasMessageContaining("perhaps it wants another certificate of the client");
+                        .hasMessageContaining("the server may require a valid client certificate");
             }
         }
     }
@@ -173,7 +173,7 @@ class TlsFilesTest {
 
         assertThatThrownBy(half::context)
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("must both be given")
+                .hasMessageContaining("are both required")
                 .hasMessageContaining("server.pem");
     }
 

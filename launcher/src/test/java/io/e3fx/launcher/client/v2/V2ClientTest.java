@@ -319,7 +319,7 @@ class V2ClientTest {
                 V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("no answer within 50 ms");
+                    .hasMessageContaining("no response within 50 ms");
             assertThatThrownBy(() -> client.set("/foo", "x")).isInstanceOf(OutcomeUnknownException.class);
             never.countDown();
         }
@@ -338,7 +338,7 @@ class V2ClientTest {
                 V2Client client = new V2Client(List.of(stopping.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("nothing came for 50 ms");
+                    .hasMessageContaining("no data received for 50 ms");
             never.countDown();
         }
     }

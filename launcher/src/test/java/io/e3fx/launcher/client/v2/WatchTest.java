@@ -72,7 +72,7 @@ class WatchTest {
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")), LONG))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("ended the watch");
+                    .hasMessageContaining("closed the watch");
         }
     }
 
@@ -106,7 +106,7 @@ class WatchTest {
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.await(Watch.key(Key.of("/a"))))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("ended the watch");
+                    .hasMessageContaining("closed the watch");
             assertThat(member.lines()).hasSize(5);
         }
     }

@@ -168,7 +168,7 @@ class MaintenanceIT {
                 return member;
             }
         }
-        throw new AssertionError("nobody leads");
+        throw new AssertionError("there is no leader");
     }
 
     private static void refused(ThrowingCallable call, int code) {

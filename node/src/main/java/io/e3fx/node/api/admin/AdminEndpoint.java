@@ -139,7 +139,7 @@ public final class AdminEndpoint implements Api {
     private void makeLeader(ServerExchange exchange) {
         Optional<MemberId> asked = askedMember(exchange);
         if (asked.isEmpty()) {
-            exchange.answerMessage(400, "member is not the ID of a member");
+            exchange.answerMessage(400, "member must be a member ID");
             return;
         }
         MemberId leader = asked.get();
@@ -147,7 +147,7 @@ public final class AdminEndpoint implements Api {
             exchange.answerMessage(404, "No such member: " + leader.text());
             return;
         }
-        LOG.info("asked to make a member leader member={}", leader);
+        LOG.info("leadership transfer requested member={}", leader);
         exchange.whenDone(
                 member.administration().makeLeader(leader),
                 leadership -> exchange.answer(200, ContentType.JSON, leader(leadership)),
@@ -177,7 +177,7 @@ public final class AdminEndpoint implements Api {
     }
 
     private void takeSnapshot(ServerExchange exchange) {
-        LOG.info("asked to take a snapshot");
+        LOG.info("snapshot requested");
         boolean isOfAll = exchange.target().query().equals("quorum=true");
         CompletableFuture<?> before =
                 isOfAll ? member.consensus().readBarrier() : CompletableFuture.completedFuture(null);
@@ -206,7 +206,7 @@ public final class AdminEndpoint implements Api {
             case NotPossibleException _, NotCommittedException _, CommitUnknownException _ -> 409;
             case TimeoutException _ -> 504;
             default -> {
-                LOG.warn("administration failed", cause);
+                LOG.warn("admin request failed", cause);
                 yield 500;
             }
         };

@@ -58,7 +58,7 @@ final class AdminFaults {
             case "POST" -> begin(exchange, faults);
             case "DELETE" -> {
                 faults.traffic().heal();
-                LOG.info("all injected faults are healed");
+                LOG.info("all injected faults cleared");
                 show(exchange, faults);
             }
             default -> exchange.answerMethodNotAllowed("GET,POST,DELETE");
@@ -80,7 +80,7 @@ final class AdminFaults {
             long most = ShiftedClock.MOST.toMillis();
             long shift = number(form(exchange), "shiftMillis", -most, most);
             faults.clock().shiftBy(Duration.ofMillis(shift));
-            LOG.info("the clock is shifted by {} ms", shift);
+            LOG.info("clock skew injected shiftMillis={}", shift);
             show(exchange, faults);
         } catch (BadOrderException e) {
             exchange.answerMessage(400, String.valueOf(e.getMessage()));
@@ -93,10 +93,16 @@ final class AdminFaults {
             Fault fault = new Fault(peer(form), directions(form), effect(form));
             Duration lasting = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.LONGEST.toMillis()));
             if (faults.traffic().begin(fault, lasting)) {
-                LOG.info("injected for {}: {}", lasting, fault);
+                LOG.info(
+                        "fault injected effect={} delayMillis={} directions={} peer={} lastingMillis={}",
+                        form.firstText("effect").orElseThrow(),
+                        fault.effect() instanceof Effect.Delay(Duration by) ? by.toMillis() : 0,
+                        fault.directions(),
+                        fault.peer().map(MemberId::text).orElse("all"),
+                        lasting.toMillis());
                 show(exchange, faults);
             } else {
-                exchange.answerMessage(409, "there are " + Faults.MOST + " faults already");
+                exchange.answerMessage(409, "the limit of " + Faults.MOST + " active faults is reached");
             }
         } catch (BadOrderException e) {
             exchange.answerMessage(400, String.valueOf(e.getMessage()));
@@ -107,7 +113,7 @@ final class AdminFaults {
         try {
             return RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
         } catch (RequestParameters.MalformedException _) {
-            throw new BadOrderException("the query cannot be read");
+            throw new BadOrderException("invalid query string");
         }
     }
 
@@ -118,7 +124,7 @@ final class AdminFaults {
         }
         Optional<MemberId> peer = MemberId.parse(named.get());
         if (peer.isEmpty()) {
-            throw new BadOrderException("peer is not the ID of a member");
+            throw new BadOrderException("peer must be a member ID");
         }
         return peer;
     }
@@ -128,7 +134,7 @@ final class AdminFaults {
             case "in" -> EnumSet.of(Direction.IN);
             case "out" -> EnumSet.of(Direction.OUT);
             case "both" -> EnumSet.allOf(Direction.class);
-            default -> throw new BadOrderException("direction is in, out or both");
+            default -> throw new BadOrderException("direction must be in, out or both");
         };
     }
 
@@ -138,7 +144,7 @@ final class AdminFaults {
             case "refuse" -> new Effect.Refuse();
             case "delay" ->
                 new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, LONGEST_DELAY.toMillis())));
-            default -> throw new BadOrderException("effect is drop, delay or refuse");
+            default -> throw new BadOrderException("effect must be drop, delay or refuse");
         };
     }
 
@@ -152,7 +158,7 @@ final class AdminFaults {
         } catch (NumberFormatException _) {
             // Told below.
         }
-        throw new BadOrderException("%s is a number from %d to %d".formatted(name, least, most));
+        throw new BadOrderException("%s must be a number from %d to %d".formatted(name, least, most));
     }
 
     private static void show(ServerExchange exchange, FaultInjection faults) {

@@ -31,8 +31,8 @@ public final class AdminGuard {
     /** Runs {@code granted}; or answers 403 to a web page, and 401 to all others without saying what was wrong. */
     void require(ServerExchange exchange, Runnable granted) {
         if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
-            LOG.debug("administration refused to a web page");
-            exchange.answerMessage(403, "not for web pages");
+            LOG.debug("admin request from a web page rejected");
+            exchange.answerMessage(403, "requests from web pages are not allowed");
         } else if (token.isPresentedBy(exchange)) {
             granted.run();
         } else {

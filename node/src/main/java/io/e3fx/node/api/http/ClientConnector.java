@@ -123,7 +123,7 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         try {
             socket.setKeepAlive(true);
         } catch (SocketException e) {
-            LOG.debug("no keep-alive: {}", e.getMessage());
+            LOG.debug("cannot enable TCP keep-alive: {}", e.getMessage());
         }
     }
 

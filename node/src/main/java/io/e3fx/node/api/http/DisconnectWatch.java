@@ -59,7 +59,7 @@ final class DisconnectWatch {
         synchronized (lock) {
             if (look != null) {
                 look = null;
-                endPoint.getFillInterest().onFail(new CancellationException("no longer looking"));
+                endPoint.getFillInterest().onFail(new CancellationException("disconnect detection stopped"));
             }
         }
     }

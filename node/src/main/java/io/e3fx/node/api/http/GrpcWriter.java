@@ -31,7 +31,7 @@ final class GrpcWriter {
             try {
                 message.writeTo(CodedOutputStream.newInstance(frames.array(), frames.position(), length));
             } catch (IOException e) {
-                throw new UncheckedIOException("a message is longer than it says", e);
+                throw new UncheckedIOException("a message is longer than its declared size", e);
             }
             frames.position(frames.position() + length);
         }

@@ -142,7 +142,8 @@ final class JsonReader {
             case INT -> integer(field).map(BigInteger::intValue);
             case LONG -> integer(field).map(BigInteger::longValue);
             case ENUM -> integer(field).map(number -> constant(field, number));
-            case FLOAT, DOUBLE, MESSAGE -> throw new IllegalStateException("no request has a " + field.getType());
+            case FLOAT, DOUBLE, MESSAGE ->
+                throw new IllegalStateException("unsupported field type in a request: " + field.getType());
         };
         if (read.isEmpty()) {
             int at = position();
@@ -218,7 +219,7 @@ final class JsonReader {
             int end = isBracket ? start + 1 : GoSyntax.end(text, start);
             return new String(text, start, end - start, UTF_8);
         } catch (GoSyntax.WrongException e) {
-            throw new IllegalStateException("known to be JSON", e);
+            throw new IllegalStateException("the input was already validated as JSON", e);
         }
     }
 

@@ -50,7 +50,7 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
         try {
             return signer.sign(content.getBytes(UTF_8)).map(signature -> content + "." + encoded(signature));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the key was checked at the start", e);
+            throw new IllegalStateException("the key was already validated at startup", e);
         }
     }
 

@@ -24,7 +24,7 @@ public final class Rpcs {
 
     private static void add(Map<String, Rpc<?, ?>> methods, String path, Rpc<?, ?> method) {
         if (methods.put(path, method) != null) {
-            throw new IllegalArgumentException("two methods have the path " + path);
+            throw new IllegalArgumentException("duplicate method path " + path);
         }
     }
 

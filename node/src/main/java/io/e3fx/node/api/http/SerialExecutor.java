@@ -39,7 +39,7 @@ final class SerialExecutor implements Executor {
                     task.run();
                 }
             } catch (RuntimeException e) {
-                LOG.error("an answer failed", e);
+                LOG.error("a response task failed", e);
             }
         } while (open.decrementAndGet() > 0);
     }

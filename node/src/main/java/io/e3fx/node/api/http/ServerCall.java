@@ -120,7 +120,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         try {
             resources.answers().execute(this::iterate);
         } catch (RejectedExecutionException e) {
-            LOG.debug("woken when the server had stopped", e);
+            LOG.debug("call resumed after the server stopped", e);
         }
     }
 
@@ -140,7 +140,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         try {
             return takeTurn();
         } catch (RuntimeException e) {
-            LOG.error("a call failed: {}", request.getHttpURI().getPath(), e);
+            LOG.error("call failed path={}", request.getHttpURI().getPath(), e);
             return end(FAILED);
         } finally {
             turn = null;
@@ -187,7 +187,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         if (heardAll && !looksForLeaving) {
             looksForLeaving = true;
             DisconnectNotice.of(request)
-                    .ifPresent(client -> client.whenPeerGoes(() -> abort(new EofException("the client has gone"))));
+                    .ifPresent(client -> client.whenPeerGoes(() -> abort(new EofException("the client disconnected"))));
         }
         return Action.IDLE;
     }
@@ -227,7 +227,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
             new LongAnswer(wire.sink(), () -> new ServerExchange.Piece(reader.next(), false), resources.pool(), this)
                     .start(reader.next());
         } catch (RuntimeException e) {
-            LOG.error("a call failed: {}", request.getHttpURI().getPath(), e);
+            LOG.error("call failed path={}", request.getHttpURI().getPath(), e);
             failed(e);
         }
     }

@@ -84,7 +84,8 @@ public final class StreamingAnswer {
 
         private void lookForLeaving() {
             DisconnectNotice.of(exchange.request())
-                    .ifPresent(endPoint -> endPoint.whenPeerGoes(() -> abort(new EofException("the client has gone"))));
+                    .ifPresent(endPoint ->
+                            endPoint.whenPeerGoes(() -> abort(new EofException("the client disconnected"))));
         }
 
         @Override

@@ -17,7 +17,7 @@ final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     @Override
     public void receive(Q received) {
         if (request != null) {
-            refusal = new CallStatus(StatusCode.INTERNAL, "more than one request for a method that takes one");
+            refusal = new CallStatus(StatusCode.INTERNAL, "more than one request message for a unary method");
         }
         request = received;
     }
@@ -26,7 +26,7 @@ final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     public void receivedAll() {
         Q only = request;
         if (only == null) {
-            refusal = new CallStatus(StatusCode.INTERNAL, "no request for a method that takes one");
+            refusal = new CallStatus(StatusCode.INTERNAL, "no request message for a unary method");
         } else if (refusal == null) {
             answers = function.apply(only);
         }

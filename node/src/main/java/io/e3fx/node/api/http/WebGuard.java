@@ -150,14 +150,15 @@ final class WebGuard {
     private static Refusal foreign() {
         return new Refusal(
                 403,
-                "This request came from a web page of another origin, so it was not carried out."
-                        + " To allow that origin, name it when the member is started: --cors=ORIGIN");
+                "The request was rejected because it came from a web page of another origin. To"
+                        + " allow that origin, start the member with --cors=ORIGIN");
     }
 
     private static Refusal misdirected(String host) {
         return new Refusal(
                 421,
-                "This member does not answer to the host name %s, so the request was not carried out. To allow that name, add it when the member is started: --host-whitelist=NAME"
+                ("The request was rejected because this member does not accept the host name %s. To"
+                                + " allow that name, start the member with --host-whitelist=NAME")
                         .formatted(GoText.quoted(host)));
     }
 }

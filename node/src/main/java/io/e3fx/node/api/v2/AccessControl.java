@@ -27,7 +27,7 @@ final class AccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
     private static final String INSUFFICIENT = "Insufficient credentials";
     private static final StoreError UNAUTHORIZED = new StoreError(V2ErrorCode.UNAUTHORIZED, Bytes.of(INSUFFICIENT), 0);
-    private static final String BUSY = "too many passwords are waiting to be checked";
+    private static final String BUSY = "too many pending password checks";
 
     private final Consensus consensus;
     private final Passwords passwords;

@@ -37,7 +37,7 @@ final class ConsensusFailure {
         switch (cause) {
             case NotCommittedException e -> LOG.debug("not committed: {}", e.getMessage());
             case CommitUnknownException e -> LOG.debug("outcome unknown: {}", e.getMessage());
-            default -> LOG.warn("a request failed in an unforeseen way", cause);
+            default -> LOG.warn("unexpected error while handling a request", cause);
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 record EndpointContext(Consensus consensus, AccessControl access, InstantSource clock, V2Limits limits) {
     private static final StoreError TOO_LARGE =
             new StoreError(V2ErrorCode.INVALID_FORM, Bytes.of("http: POST too large"), 0);
-    private static final String MANY_BODIES = "too many long requests at a time: try again";
+    private static final String MANY_BODIES = "too many concurrent large requests: try again";
     private static final StoreError NO_ROOM = new StoreError(V2ErrorCode.RAFT_INTERNAL, Bytes.of(MANY_BODIES), 0);
 
     /** Passes the form to {@code consumer} when it has arrived; one that is too long is error 210. */

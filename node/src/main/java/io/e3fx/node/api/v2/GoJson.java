@@ -63,7 +63,7 @@ final class GoJson {
     static void read(byte[] body, Map<String, Field> fields) throws MismatchException {
         try (JsonParser parser = parser(body)) {
             if (parser.nextToken() == null) {
-                throw new MismatchException("no JSON at all");
+                throw new MismatchException("empty JSON input");
             }
             object(fields).read(parser);
         } catch (JacksonException e) {
@@ -130,7 +130,7 @@ final class GoJson {
 
     private static void expect(JsonParser parser, JsonToken token) throws MismatchException {
         if (parser.currentToken() != token) {
-            throw new MismatchException(parser.currentToken() + " in place of " + token);
+            throw new MismatchException(parser.currentToken() + " found, expected " + token);
         }
     }
 

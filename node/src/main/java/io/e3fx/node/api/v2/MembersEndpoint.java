@@ -132,7 +132,7 @@ final class MembersEndpoint {
                 changes.request(change),
                 refusal -> refusal.ifPresentOrElse(problem -> answerRefused(exchange, change, problem), done),
                 failure -> {
-                    LOG.warn("members not changed: {}", failure.toString());
+                    LOG.warn("membership change failed: {}", failure.toString());
                     exchange.answerMessage(500, SERVER_ERROR);
                 });
     }

@@ -52,7 +52,7 @@ final class VerifiedPasswords {
             mac.update(hash.text().getBytes(StandardCharsets.US_ASCII)); // of one length
             return mac.doFinal(password);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 

@@ -16,7 +16,7 @@ public record WatchLimits(int queuedEvents, int burstEvents, int watchers) {
     public WatchLimits {
         if (queuedEvents < 1 || burstEvents < queuedEvents || watchers < 1) {
             throw new IllegalArgumentException(
-                    "limits of watchers must be 1 or more, and a burst no smaller than the queue");
+                    "watcher limits must be at least 1, and the burst must not be smaller than the queue");
         }
     }
 }

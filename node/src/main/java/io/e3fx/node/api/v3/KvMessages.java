@@ -95,7 +95,7 @@ final class KvMessages {
             case REQUEST_PUT -> put(message.getRequestPut());
             case REQUEST_DELETE_RANGE -> deleteRange(message.getRequestDeleteRange());
             case REQUEST_TXN -> txn(message.getRequestTxn());
-            case REQUEST_NOT_SET -> throw new IllegalArgumentException("an operation that is none");
+            case REQUEST_NOT_SET -> throw new IllegalArgumentException("the operation has no request");
         };
     }
 
@@ -224,7 +224,8 @@ final class KvMessages {
                 part(ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER, deleteRange(deleted, header));
             case V3Response.Txn txn ->
                 part(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(txn, ResponseHeader.getDefaultInstance()));
-            case V3Response.Alarms _, V3Response.Done _ -> throw new IllegalStateException("no part of a transaction");
+            case V3Response.Alarms _, V3Response.Done _ ->
+                throw new IllegalStateException("not a transaction operation");
         };
     }
 

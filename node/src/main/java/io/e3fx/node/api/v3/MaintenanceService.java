@@ -44,8 +44,8 @@ final class MaintenanceService {
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
     private static final CallStatus NO_DATABASE_FILE = new CallStatus(
             StatusCode.UNIMPLEMENTED,
-            "etcdserver: there is no database file to send: e3fx save keeps a local cluster in a file,"
-                    + " and etcdctl make-mirror copies the keys of any");
+            "etcdserver: this member has no database file to send: use e3fx save to back up a"
+                    + " local cluster, or etcdctl make-mirror to copy the keys of any cluster");
     private static final CallStatus NOT_LEADER =
             new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: not leader");
     private static final CallStatus BAD_TRANSFEREE =
@@ -245,7 +245,7 @@ final class MaintenanceService {
                 responder.send(MoveLeaderResponse.getDefaultInstance());
             } else {
                 responder.refuse(new CallStatus(
-                        StatusCode.UNAVAILABLE, "etcdserver: leader not moved: " + failure.getMessage()));
+                        StatusCode.UNAVAILABLE, "etcdserver: leadership transfer failed: " + failure.getMessage()));
             }
         });
     }

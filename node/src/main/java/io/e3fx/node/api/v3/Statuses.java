@@ -88,7 +88,7 @@ final class Statuses {
                 return BUSY;
             }
             case CommitUnknownException e -> LOG.debug("outcome unknown: {}", e.getMessage());
-            default -> LOG.warn("a request failed in an unforeseen way", cause);
+            default -> LOG.warn("unexpected error while handling a request", cause);
         }
         return TIMED_OUT;
     }

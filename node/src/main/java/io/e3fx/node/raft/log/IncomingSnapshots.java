@@ -23,7 +23,7 @@ final class IncomingSnapshots {
     /** Deletes the folders of broken transfers before another transfer begins, so that there is one at most. */
     static void deleteBroken(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
-            log.info("deleting a snapshot that a leader did not send to its end: {}", transfer);
+            log.info("deleting an incomplete snapshot transfer from a leader: {}", transfer);
             deleteAll(transfer);
         }
     }

@@ -100,13 +100,10 @@ public record LogFiles(Path folder, List<LogFile> all) {
             String snapshot = snapshotIndex == RaftLog.INVALID_LOG_INDEX
                     ? "there is no snapshot in " + snapshots
                     : "the newest snapshot in " + snapshots + " ends with entry " + snapshotIndex;
-            throw new IOException("this member cannot start, for entries are missing: "
-                    + snapshot
-                    + ", and the log in "
-                    + folder
-                    + " begins with entry "
-                    + all.getFirst().firstIndex()
-                    + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
+            throw new IOException(
+                    "this member cannot start because entries are missing: " + snapshot + ", and the log in " + folder
+                            + " begins with entry " + all.getFirst().firstIndex()
+                            + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
         }
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {
             return false;
@@ -154,10 +151,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         for (LogFile file : all) {
             OptionalLong position = RaftLogTail.damage(file.path());
             if (position.isPresent()) {
-                return Optional.of("the log is damaged: "
-                        + file.path()
-                        + " at byte "
-                        + position.getAsLong()
+                return Optional.of("the Raft log is corrupt: " + file.path() + " at byte " + position.getAsLong()
                         + ". Restore the data directory, or remove the member and add it again with an empty one");
             }
         }

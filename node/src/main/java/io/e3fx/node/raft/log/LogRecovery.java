@@ -26,16 +26,16 @@ public final class LogRecovery {
             RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, MemberId self, Consumer<String> repaired)
             throws IOException {
         RaftLogTail.repair(storage.log())
-                .ifPresent(where -> repaired.accept("cut off what a crash left half written: " + where));
+                .ifPresent(where -> repaired.accept("truncated a partial write left by a crash: " + where));
         TermIndex snapshot = snapshots.newestEntry();
         LogFiles files = LogFiles.in(storage.log());
         long lastTerm = Math.max(files.lastTerm().orElse(0), snapshot.getTerm());
         if (files.follow(storage.snapshots(), snapshot.getIndex())) {
-            repaired.accept("deleted a log that a crash left behind a snapshot that is newer");
+            repaired.accept("deleted a stale log left by a crash; a newer snapshot supersedes it");
         }
         Path current = storage.log().resolve(group.toString()).resolve("current");
         if (lastTerm > 0 && new TermFile(current).catchUp(lastTerm, self)) {
-            repaired.accept("took up term " + lastTerm + ", which a crash had made this member forget");
+            repaired.accept("restored term " + lastTerm + ", which was lost in a crash");
         }
     }
 }

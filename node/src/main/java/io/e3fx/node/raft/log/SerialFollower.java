@@ -102,7 +102,7 @@ public final class SerialFollower extends ForwardingServer {
      */
     public void prepareElection(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
-        await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not on the disk");
+        await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not synced to disk");
         if (!request.getPreVote()) {
             TermFile.of(division).force();
         }
@@ -221,7 +221,7 @@ public final class SerialFollower extends ForwardingServer {
             }
             InstallSnapshotReplyProto reply = super.installSnapshot(withConfigurationAtEnd(request));
             if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
-                IOException replaced = new IOException("a snapshot took the place of the log");
+                IOException replaced = new IOException("a snapshot replaced the log");
                 open.values().forEach(answer -> answer.completeExceptionally(replaced));
             }
             return reply;
@@ -248,7 +248,7 @@ public final class SerialFollower extends ForwardingServer {
                     // This leaves open whether the member may stand for election.
                     .setInitializing(true)
                     .build();
-            await(super.appendEntriesAsync(heartbeat), () -> true, "the leader's commit index is not taken");
+            await(super.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
         }
     }
 
@@ -318,10 +318,8 @@ public final class SerialFollower extends ForwardingServer {
         if (!isAcknowledgement || log.getFlushIndex() >= reply.getMatchIndex()) {
             answer.complete(reply);
         } else if (System.nanoTime() - endNanos >= 0) {
-            answer.completeExceptionally(new IOException("entry "
-                    + reply.getMatchIndex()
-                    + " is not on the disk, which has those up to "
-                    + log.getFlushIndex()));
+            answer.completeExceptionally(new IOException("entry " + reply.getMatchIndex()
+                    + " is not synced to disk; the last synced entry is " + log.getFlushIndex()));
         } else if (!answer.isDone()) {
             LATER.execute(() -> complete(answer, reply, log, endNanos));
         }

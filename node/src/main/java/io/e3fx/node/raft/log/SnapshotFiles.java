@@ -53,7 +53,7 @@ public final class SnapshotFiles implements StateMachineStorage {
      */
     public SnapshotFiles(Path folder, int kept) throws IOException {
         if (kept < 1) {
-            throw new IllegalArgumentException("the newest snapshot is needed: " + kept);
+            throw new IllegalArgumentException("at least one snapshot must be retained: " + kept);
         }
         this.kept = kept;
         this.folder = folder.toAbsolutePath();
@@ -164,7 +164,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         try {
             return (newest == null ? newest().map(Found::info) : newest).orElse(null);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot list or force the snapshots in " + folder, e);
+            throw new UncheckedIOException("cannot list or fsync the snapshots in " + folder, e);
         }
     }
 

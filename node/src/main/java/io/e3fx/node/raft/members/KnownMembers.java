@@ -58,7 +58,7 @@ public final class KnownMembers {
             try {
                 return ClusterInfoCodec.decode(Files.readAllBytes(file));
             } catch (CorruptDataException e) {
-                log.warn("{} is damaged, going on from the founders: {}", file, e.getMessage());
+                log.warn("{} is corrupt, falling back to the initial members: {}", file, e.getMessage());
             }
         }
         Membership founding = founders.membership();

@@ -217,7 +217,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             look();
         } catch (RuntimeException e) {
             // The thread must go on, or no vote would ever follow the membership again.
-            log.warn("looking after the members failed", e);
+            log.warn("membership monitoring failed", e);
         }
     }
 
@@ -281,7 +281,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             thread.shutdown();
             terminationListener.failed(
                     "member " + self.member() + " has already been bootstrapped",
-                    new IllegalStateException("its votes are in another data directory"));
+                    new IllegalStateException("its votes are recorded in another data directory"));
             return;
         }
         if (parts.known().membership().removed().contains(self.member())) {
@@ -346,7 +346,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         try {
             thread.execute(this::tick);
         } catch (RejectedExecutionException e) {
-            log.debug("this member stops", e);
+            log.debug("this member is stopping", e);
         }
     }
 
@@ -354,7 +354,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         try {
             parts.known().meet(member, data);
         } catch (IOException e) {
-            log.warn("cannot write down the data directory of {}: {}", member, e.toString());
+            log.warn("cannot record the data directory ID of member {}: {}", member, e.toString());
             throw new UncheckedIOException(e);
         }
     }
@@ -364,7 +364,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         try {
             parts.known().meet(self.member(), self.data());
         } catch (IOException e) {
-            log.warn("cannot write down this member's own data directory: {}", e.toString());
+            log.warn("cannot record this member's data directory ID: {}", e.toString());
         }
     }
 
@@ -417,7 +417,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         // A data directory that is not on record may have forgotten its votes.
         var _ = introductions.heardFrom(sender);
-        return Optional.of("not introduced yet");
+        return Optional.of("the peer handshake is not complete yet");
     }
 
     /** No other member can then be a leader or a candidate. Looks at Ratis only if the last look suggests it. */

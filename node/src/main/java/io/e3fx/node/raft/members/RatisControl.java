@@ -217,7 +217,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     private static CompletableFuture<Void> answered(RaftClientReply reply) {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(
-                        new IOException("Ratis refuses: " + reply.getException().getMessage(), reply.getException()));
+                : CompletableFuture.failedFuture(new IOException(
+                        "Ratis rejected the request: " + reply.getException().getMessage(), reply.getException()));
     }
 }

@@ -142,7 +142,7 @@ final class VoterReconciler {
         if (step != null) {
             hasten(step, leaving, membership);
         } else if (hasForgotten(configuration)) {
-            log.warn("a member gets nothing from this leader any more: stepping down");
+            log.warn("replication to a member has stalled: stepping down");
             begin("stepping down", Optional.empty(), ratis.stepDown());
         } else if (configuration.isSettled()) {
             Set<MemberId> staying = new HashSet<>(configuration.current());
@@ -158,7 +158,7 @@ final class VoterReconciler {
                 dismiss(configuration, leaving, staying);
             } else if (formerLearner.isPresent()) {
                 begin(
-                        "removing the listener " + formerLearner.get(),
+                        "removing listener " + formerLearner.get(),
                         Optional.empty(),
                         ratis.removeListener(configuration.current(), formerLearner.get()));
             } else {
@@ -193,7 +193,7 @@ final class VoterReconciler {
         MemberId newcomer = current.newcomer.get();
         boolean isWaitedFor = !leaving.isEmpty() || membership.member(newcomer).isEmpty();
         if (isWaitedFor && now - current.beganNanos > patience.change().toNanos()) {
-            log.warn("giving up to let member {} vote: others are waiting", newcomer);
+            log.warn("abandoning the promotion to voter because other changes are waiting member={}", newcomer);
             begin("stepping down", current.newcomer, ratis.stepDown());
         } else if (now - current.nudgedNanos > patience.nudge().toNanos()) {
             current.nudgedNanos = now;
@@ -206,12 +206,12 @@ final class VoterReconciler {
 
     private void dismiss(VoterConfiguration configuration, Set<MemberId> leaving, Set<MemberId> staying) {
         if (leaving.contains(self)) {
-            log.info("this member was removed: handing the leadership over");
-            begin("handing over", Optional.empty(), cluster.handOver(staying));
+            log.info("this member was removed: transferring leadership");
+            begin("transferring leadership", Optional.empty(), cluster.handOver(staying));
         } else {
             MemberId first = leaving.stream().sorted().findFirst().orElseThrow();
-            log.info("member {} was removed: taking its vote", first);
-            begin("taking the vote of " + first, Optional.empty(), ratis.removeVoter(configuration.current(), first));
+            log.info("removing a removed member from the voters member={}", first);
+            begin("removing voter " + first, Optional.empty(), ratis.removeVoter(configuration.current(), first));
         }
     }
 
@@ -241,11 +241,11 @@ final class VoterReconciler {
     private void add(Set<MemberId> voters, ClusterMember member) {
         lastNewcomer = member.id();
         if (member.isLearner()) {
-            log.info("learner {} answers: sending it the log", member.id());
-            begin("adding the listener " + member.id(), Optional.of(member.id()), ratis.addListener(voters, member));
+            log.info("learner is reachable, replicating the log member={}", member.id());
+            begin("adding listener " + member.id(), Optional.of(member.id()), ratis.addListener(voters, member));
         } else {
-            log.info("member {} answers: bringing it up to date to let it vote", member.id());
-            begin("letting " + member.id() + " vote", Optional.of(member.id()), ratis.addVoter(voters, member));
+            log.info("member is reachable, catching it up to become a voter member={}", member.id());
+            begin("adding voter " + member.id(), Optional.of(member.id()), ratis.addVoter(voters, member));
         }
     }
 
@@ -254,7 +254,7 @@ final class VoterReconciler {
         isForgetting = false;
         var _ = future.whenComplete((done, failure) -> {
             if (failure != null) {
-                log.info("{} did not succeed: {}", what, failure.getMessage());
+                log.info("{} failed: {}", what, failure.getMessage());
             } else {
                 log.debug("{} succeeded", what);
             }

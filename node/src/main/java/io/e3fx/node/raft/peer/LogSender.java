@@ -287,7 +287,7 @@ final class LogSender extends LogAppenderBase {
             reply = null;
         }
         if (reply == null) {
-            log.debug("not answered", failure);
+            log.debug("no response", failure);
             parts.measurements().appendFailed(parts.member());
             // The sender's thread looks again with the next heartbeat.
             sendAgain(sent);
@@ -367,7 +367,7 @@ final class LogSender extends LogAppenderBase {
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());
             getFollower().setAttemptedToInstallSnapshot();
         } catch (ExecutionException | InvalidProtocolBufferException | RuntimeException e) {
-            log.warn("a snapshot could not be sent to {}: {}", parts.member(), e.toString());
+            log.warn("cannot send a snapshot to={}: {}", parts.member(), e.toString());
         } finally {
             setInstalling(false);
         }

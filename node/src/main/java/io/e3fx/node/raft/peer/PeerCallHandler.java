@@ -153,7 +153,7 @@ public final class PeerCallHandler implements PeerServer.Service {
             case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(mostBatchBytes));
             case PeerCalls.HASH -> hash(content);
             case PeerCalls.TELL -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
-            default -> throw refused("no call of this version: " + kind);
+            default -> throw refused("unknown call type in this protocol version: " + kind);
         };
         return answer.exceptionallyCompose(failure -> CompletableFuture.failedFuture(told(failure)));
     }
@@ -182,8 +182,8 @@ public final class PeerCallHandler implements PeerServer.Service {
         if (!request.getReplyId().toStringUtf8().equals(host.member().text())) {
             throw refused("this is member " + host.member());
         }
-        MemberId sender =
-                MemberId.parse(request.getRequestorId().toStringUtf8()).orElseThrow(() -> refused("not from a member"));
+        MemberId sender = MemberId.parse(request.getRequestorId().toStringUtf8())
+                .orElseThrow(() -> refused("the sender is not a member"));
         Optional<String> refusal = host.refusal(sender);
         if (refusal.isPresent()) {
             throw refused(refusal.get());
@@ -195,13 +195,13 @@ public final class PeerCallHandler implements PeerServer.Service {
         checkCluster(content);
         byte[] batch = Arrays.copyOfRange(content, Long.BYTES, content.length);
         if (batch.length > mostBatchBytes) {
-            throw refused("a batch of more than " + mostBatchBytes + " bytes");
+            throw refused("the batch exceeds " + mostBatchBytes + " bytes");
         }
         try {
             // A broken batch in the log would end every member, and again after each restart.
             var _ = BatchCodec.decode(batch);
         } catch (RuntimeException e) {
-            throw refused("no batch of this version");
+            throw refused("invalid batch for this protocol version");
         }
         // The apply step answers with the outcome; nothing is left to check here.
         return leader.take(batch).thenApply(_ -> new byte[0]);
@@ -210,7 +210,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     private CompletableFuture<byte[]> hash(byte[] content) throws PeerException {
         checkCluster(content);
         if (content.length != 3 * Long.BYTES) {
-            throw refused("no call of this version");
+            throw refused("invalid call for this protocol version");
         }
         ByteBuffer in = ByteBuffer.wrap(content).position(Long.BYTES);
         return hashes.apply(new HashRequest(in.getLong(), in.getLong()))
@@ -226,10 +226,10 @@ public final class PeerCallHandler implements PeerServer.Service {
         try {
             introduction = Introduction.of(content);
         } catch (CorruptDataException e) {
-            throw refused("no introduction of this version");
+            throw refused("invalid handshake for this protocol version");
         }
         if (!introduction.cluster().equals(clusterId)) {
-            throw refused("not of this cluster");
+            throw refused("cluster ID mismatch");
         }
         if (!introduction.to().equals(host.member())) {
             throw refused("this is member " + host.member());
@@ -240,14 +240,14 @@ public final class PeerCallHandler implements PeerServer.Service {
     private long numberOfCluster(byte[] content) throws PeerException {
         checkCluster(content);
         if (content.length != 2 * Long.BYTES) {
-            throw refused("no call of this version");
+            throw refused("invalid call for this protocol version");
         }
         return ByteBuffer.wrap(content).getLong(Long.BYTES);
     }
 
     private void checkCluster(byte[] content) throws PeerException {
         if (content.length < Long.BYTES || ByteBuffer.wrap(content).getLong() != clusterId.value()) {
-            throw refused("not of this cluster");
+            throw refused("cluster ID mismatch");
         }
     }
 

@@ -76,8 +76,8 @@ public final class PeerLinks implements AutoCloseable {
                 .call(PeerCalls.PROPOSE, request)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         isSurelyNotDone(failure)
-                                ? new NotCommittedException(
-                                        "the member that was asked does not lead: " + failure.getMessage())
+                                ? new NotCommittedException("the member that received the request is not the leader: "
+                                        + failure.getMessage())
                                 : failure))
                 .thenApply(_ -> null);
     }
@@ -191,7 +191,7 @@ public final class PeerLinks implements AutoCloseable {
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         isSurelyNotDone(failure)
                                 ? new NotPossibleException(String.valueOf(failure.getMessage()))
-                                : new TimeoutException("the leader did not answer: " + failure.getMessage())))
+                                : new TimeoutException("the leader did not respond: " + failure.getMessage())))
                 .thenApply(_ -> null);
     }
 

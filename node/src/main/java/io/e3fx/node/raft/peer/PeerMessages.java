@@ -53,7 +53,7 @@ public final class PeerMessages {
                 end(in);
                 return introduction;
             } catch (BufferUnderflowException e) {
-                throw new CorruptDataException("an introduction that ends too early", e);
+                throw new CorruptDataException("truncated handshake", e);
             }
         }
     }
@@ -86,7 +86,7 @@ public final class PeerMessages {
                 end(in);
                 return term;
             } catch (BufferUnderflowException e) {
-                throw new CorruptDataException("a term that ends too early", e);
+                throw new CorruptDataException("truncated term", e);
             }
         }
     }
@@ -112,7 +112,7 @@ public final class PeerMessages {
             return Arrays.stream(values())
                     .filter(verdict -> verdict.code == code)
                     .findFirst()
-                    .orElseThrow(() -> new CorruptDataException("an unknown verdict: " + code));
+                    .orElseThrow(() -> new CorruptDataException("unknown verdict: " + code));
         }
     }
 
@@ -179,7 +179,7 @@ public final class PeerMessages {
                         (flags & HAS_NEWCOMER) == 0 ? Optional.empty() : Optional.of(newcomer));
                 return new View(member, data, newest, verdict, votes);
             } catch (BufferUnderflowException e) {
-                throw new CorruptDataException("a view that ends too early", e);
+                throw new CorruptDataException("truncated view", e);
             }
         }
     }
@@ -227,7 +227,7 @@ public final class PeerMessages {
 
     private static void end(ByteBuffer in) {
         if (in.hasRemaining()) {
-            throw new CorruptDataException("more data than expected");
+            throw new CorruptDataException("unexpected trailing data");
         }
     }
 }

@@ -106,7 +106,7 @@ final class RaftRpc implements RaftServerRpc {
 
     private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request) throws IOException {
         MemberId member = MemberId.parse(header.getReplyId().toStringUtf8())
-                .orElseThrow(() -> new IOException("not for a member"));
+                .orElseThrow(() -> new IOException("the recipient is not a member"));
         CompletableFuture<byte[]> answer = parts.links().call(member, kind, request.toByteArray(), LONGEST);
         try {
             return answer.get();
@@ -116,17 +116,17 @@ final class RaftRpc implements RaftServerRpc {
             // Ratis interrupts when the round of the election is over.
             answer.cancel(false);
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("not answered in time");
+            throw new InterruptedIOException("timed out waiting for a response");
         }
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-        throw new UnsupportedOperationException("a Sender does that");
+        throw new UnsupportedOperationException("replication is handled by LogSender");
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-        throw new UnsupportedOperationException("a Sender does that");
+        throw new UnsupportedOperationException("replication is handled by LogSender");
     }
 }

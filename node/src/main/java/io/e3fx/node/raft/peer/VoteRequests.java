@@ -93,7 +93,7 @@ public final class VoteRequests {
             standing = candidacy.standing();
         }
         if (standing == Standing.REFUSED) {
-            throw new IOException("this member may not stand for election");
+            throw new IOException("this member is not allowed to campaign");
         }
     }
 
@@ -102,7 +102,7 @@ public final class VoteRequests {
             Thread.sleep(PAUSE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("not asked: this member stops");
+            throw new InterruptedIOException("not sent: this member is stopping");
         }
     }
 }

@@ -35,7 +35,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
         public Port {
             listen = List.copyOf(listen);
             if (listen.isEmpty()) {
-                throw new IllegalArgumentException("a member listens somewhere for its peers");
+                throw new IllegalArgumentException("at least one peer listen address is required");
             }
         }
     }

@@ -46,19 +46,19 @@ final class AdminFaultsWireTest extends WireTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-                    faults?lastingMillis=5, 'effect is drop, delay or refuse'
-                    faults?effect=explode&lastingMillis=5, 'effect is drop, delay or refuse'
-                    faults?effect=drop, lastingMillis is a number from 1 to 3600000
-                    faults?effect=drop&lastingMillis=0, lastingMillis is a number from 1 to 3600000
-                    faults?effect=drop&lastingMillis=3600001, lastingMillis is a number from 1 to 3600000
-                    faults?effect=drop&lastingMillis=9999999999999999999, lastingMillis is a number from 1 to 3600000
-                    faults?effect=delay&lastingMillis=5, delayMillis is a number from 1 to 60000
-                    faults?effect=delay&delayMillis=60001&lastingMillis=5, delayMillis is a number from 1 to 60000
-                    faults?effect=drop&direction=up&lastingMillis=5, 'direction is in, out or both'
-                    faults?effect=drop&peer=x&lastingMillis=5, peer is not the ID of a member
-                    faults?effect=drop&peer=%zz&lastingMillis=5, the query cannot be read
-                    clock, shiftMillis is a number from -31622400000 to 31622400000
-                    clock?shiftMillis=x, shiftMillis is a number from -31622400000 to 31622400000
+                    faults?lastingMillis=5, 'effect must be drop, delay or refuse'
+                    faults?effect=explode&lastingMillis=5, 'effect must be drop, delay or refuse'
+                    faults?effect=drop, lastingMillis must be a number from 1 to 3600000
+                    faults?effect=drop&lastingMillis=0, lastingMillis must be a number from 1 to 3600000
+                    faults?effect=drop&lastingMillis=3600001, lastingMillis must be a number from 1 to 3600000
+                    faults?effect=drop&lastingMillis=9999999999999999999, lastingMillis must be a number from 1 to 3600000
+                    faults?effect=delay&lastingMillis=5, delayMillis must be a number from 1 to 60000
+                    faults?effect=delay&delayMillis=60001&lastingMillis=5, delayMillis must be a number from 1 to 60000
+                    faults?effect=drop&direction=up&lastingMillis=5, 'direction must be in, out or both'
+                    faults?effect=drop&peer=x&lastingMillis=5, peer must be a member ID
+                    faults?effect=drop&peer=%zz&lastingMillis=5, invalid query string
+                    clock, shiftMillis must be a number from -31622400000 to 31622400000
+                    clock?shiftMillis=x, shiftMillis must be a number from -31622400000 to 31622400000
                     """)
     void anOrderThatMakesNoSenseChangesNothing(String order, String message) throws IOException {
         Answer answer = order("POST", "/e3fx/v1/admin/" + order);

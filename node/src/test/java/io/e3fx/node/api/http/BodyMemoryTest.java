@@ -17,7 +17,7 @@ final class BodyMemoryTest {
     private static final int ROOM = 100_000;
     private static final String LONG = "value=" + "x".repeat(60_000);
     private static final String NO_ROOM = """
-            {"errorCode":300,"message":"Raft Internal Error","cause":"too many long requests at a time: try again","index":0}
+            {"errorCode":300,"message":"Raft Internal Error","cause":"too many concurrent large requests: try again","index":0}
             """;
 
     private InMemoryNode node;
@@ -51,7 +51,7 @@ final class BodyMemoryTest {
                 .sendRaw(json)
                 .answer();
         assertThat(refused.status()).isEqualTo(503);
-        assertThat(refused.body()).isEqualTo("{\"message\":\"too many long requests at a time: try again\"}");
+        assertThat(refused.body()).isEqualTo("{\"message\":\"too many concurrent large requests: try again\"}");
 
         first.sendRaw(LONG.substring(50_000));
         assertThat(first.answer().status()).isEqualTo(201);

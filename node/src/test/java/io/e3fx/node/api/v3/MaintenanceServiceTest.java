@@ -157,7 +157,7 @@ class MaintenanceServiceTest {
 
         assertThat(refusalToMove(1)).isEqualTo("etcdserver: bad leader transferee");
         methods.administration.failWith(new NotPossibleException("it is 2000 entries behind"));
-        assertThat(refusalToMove(self)).isEqualTo("etcdserver: leader not moved: it is 2000 entries behind");
+        assertThat(refusalToMove(self)).isEqualTo("etcdserver: leadership transfer failed: it is 2000 entries behind");
         methods.consensus.loseLeader();
         assertThat(refusalToMove(self)).isEqualTo("etcdserver: not leader");
     }

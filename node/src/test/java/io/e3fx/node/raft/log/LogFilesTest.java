@@ -78,12 +78,10 @@ class LogFilesTest {
         log("log_100-200");
         assertThatThrownBy(() -> follow(98))
                 .isInstanceOf(IOException.class)
-                .hasMessage(
-                        "this member cannot start, for entries are missing: the newest snapshot in snapshots ends with entry 98,"
-                                + " and the log in "
-                                + wal
-                                + " begins with entry 100. Restore the snapshots, or remove the member and add it again with an"
-                                + " empty data directory");
+                .hasMessage("this member cannot start because entries are missing: the newest snapshot in"
+                        + " snapshots ends with entry 98, and the log in " + wal
+                        + " begins with entry 100. Restore the snapshots, or remove the member and add it"
+                        + " again with an empty data directory");
     }
 
     @Test

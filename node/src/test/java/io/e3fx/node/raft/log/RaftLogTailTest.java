@@ -109,7 +109,7 @@ class RaftLogTailTest {
             assertThat(Files.readAllBytes(file)).isEqualTo(before);
             assertThatThrownBy(() -> cluster.start(id))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("the log is damaged: " + file + " at byte ");
+                    .hasMessageContaining("the Raft log is corrupt: " + file + " at byte ");
         }
     }
 
@@ -156,7 +156,7 @@ class RaftLogTailTest {
 
             assertThatThrownBy(() -> cluster.start(id))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("the log is damaged: " + file + " at byte ");
+                    .hasMessageContaining("the Raft log is corrupt: " + file + " at byte ");
 
             assertThat(Files.readAllBytes(file)).isEqualTo(before);
         }
@@ -174,7 +174,7 @@ class RaftLogTailTest {
             flip(closed, Files.size(closed) / 2);
             assertThatThrownBy(() -> cluster.start(id))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("the log is damaged: " + closed + " at byte ");
+                    .hasMessageContaining("the Raft log is corrupt: " + closed + " at byte ");
         }
     }
 

@@ -170,7 +170,7 @@ class SerialFollowerTest {
         assertThat(prepared)
                 .failsWithin(Duration.ofSeconds(30))
                 .withThrowableThat()
-                .withMessageContaining("the log is not on the disk");
+                .withMessageContaining("the log is not synced to disk");
     }
 
     @Test
@@ -179,7 +179,7 @@ class SerialFollowerTest {
         SerialFollower candidate = new SerialFollower(ratis(), Duration.ofMillis(20));
         candidate.appendEntriesAsync(entries(7));
 
-        assertThatThrownBy(() -> candidate.prepareElection(question())).hasMessage("the log is not on the disk");
+        assertThatThrownBy(() -> candidate.prepareElection(question())).hasMessage("the log is not synced to disk");
     }
 
     private static RequestVoteRequestProto question() {
@@ -218,7 +218,7 @@ class SerialFollowerTest {
         assertThat(follower.appendEntriesAsync(entries(7)))
                 .failsWithin(Duration.ofSeconds(30))
                 .withThrowableThat()
-                .withMessageContaining("entry 7 is not on the disk, which has those up to 6");
+                .withMessageContaining("entry 7 is not synced to disk; the last synced entry is 6");
     }
 
     @Test

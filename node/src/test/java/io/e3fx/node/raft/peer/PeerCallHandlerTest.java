@@ -77,7 +77,7 @@ class PeerCallHandlerTest {
     @Test
     void aBatchOfAnotherClusterIsRefused() throws Exception {
         try (PeerLinks links = links(cluster, new ClusterId(cluster.clusterId().value() + 1))) {
-            assertRefused(links.propose(id, batch(1, "/w")), "not of this cluster");
+            assertRefused(links.propose(id, batch(1, "/w")), "cluster ID mismatch");
         }
         assertUntouched();
     }
@@ -88,7 +88,7 @@ class PeerCallHandlerTest {
         byte[] cut = Arrays.copyOf(whole, whole.length - 1);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
             for (byte[] bytes : List.of(new byte[0], new byte[] {99, 1, 2}, cut)) {
-                assertRefused(links.propose(id, bytes), "no batch of this version");
+                assertRefused(links.propose(id, bytes), "invalid batch for this protocol version");
             }
         }
         assertUntouched();
@@ -98,7 +98,7 @@ class PeerCallHandlerTest {
     void aBatchThatIsTooLongIsRefused() throws Exception {
         byte[] batch = batch(1, "/" + "w".repeat(1 << 18));
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            assertRefused(links.propose(id, batch), "a batch of more than 262144 bytes");
+            assertRefused(links.propose(id, batch), "the batch exceeds 262144 bytes");
         }
         assertUntouched();
     }
@@ -117,7 +117,7 @@ class PeerCallHandlerTest {
                     links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, stranger)),
                     "this is member " + id);
             assertRefused(
-                    links.introduce(id, new Introduction(new ClusterId(1), stranger, data, id)), "not of this cluster");
+                    links.introduce(id, new Introduction(new ClusterId(1), stranger, data, id)), "cluster ID mismatch");
         }
     }
 
@@ -145,7 +145,7 @@ class PeerCallHandlerTest {
             three.startAll();
             MemberId follower = three.follower();
             Introduction introduction = new Introduction(three.clusterId(), three.leader(), new DataId(5), follower);
-            assertRefused(links.readIndex(follower, introduction, QUICK), "does not lead");
+            assertRefused(links.readIndex(follower, introduction, QUICK), "is not the leader");
         }
     }
 
@@ -165,7 +165,7 @@ class PeerCallHandlerTest {
     @Test
     void messagesOfRatisForAnotherMemberAreRefused() throws Exception {
         assertVoteRefused("1234", id.text(), "this is member " + id);
-        assertVoteRefused(id.text(), "no member", "not from a member");
+        assertVoteRefused(id.text(), "no member", "the sender is not a member");
     }
 
     private void assertVoteRefused(String receiver, String sender, String reason) throws Exception {
@@ -179,7 +179,7 @@ class PeerCallHandlerTest {
                 .build();
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
             assertRefused(links.call(id, PeerCalls.VOTE, vote.toByteArray(), QUICK), reason);
-            assertRefused(links.call(id, 99, new byte[0], QUICK), "no call of this version");
+            assertRefused(links.call(id, 99, new byte[0], QUICK), "unknown call type in this protocol version");
         }
         assertUntouched();
     }

@@ -170,7 +170,7 @@ class PeerSecurityTest {
                 assertThatThrownBy(() -> links.propose(id, new byte[1]).join())
                         .hasStackTraceContaining(
                                 name.equals("ec")
-                                        ? "no batch of this version"
+                                        ? "invalid batch for this protocol version"
                                         : "No subject alternative names matching IP address 127.0.0.1");
             }
         }
@@ -211,7 +211,7 @@ class PeerSecurityTest {
 
     /** Each on a connection of its own. */
     private static void assertLetIn(RaftCluster cluster, String address, Optional<PeerTls> security) {
-        assertAnswer(cluster, address, security, "no batch of this version");
+        assertAnswer(cluster, address, security, "invalid batch for this protocol version");
     }
 
     private static void assertKeptOut(RaftCluster cluster, String address, Optional<PeerTls> security) {

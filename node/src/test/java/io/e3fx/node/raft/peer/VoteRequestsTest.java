@@ -30,7 +30,7 @@ class VoteRequestsTest {
 
         assertThatThrownBy(() -> votes.ask(request))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("may not stand");
+                .hasMessageContaining("is not allowed to campaign");
         assertThat(sent).isEmpty();
 
         standings.remove();

@@ -90,7 +90,8 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private static Path file(JsonParser parser) throws IOException {
-        return Path.of(field(parser, "file").orElseThrow(() -> new MalformedException("a snapshot without a file")));
+        return Path.of(field(parser, "file")
+                .orElseThrow(() -> new MalformedException("the snapshot response contains no file")));
     }
 
     private static Optional<String> field(JsonParser parser, String wanted) throws IOException {

@@ -53,13 +53,13 @@ final class FaultsCodec {
             case "drop" -> new Effect.Drop();
             case "refuse" -> new Effect.Refuse();
             case "delay" -> new Effect.Delay(Duration.ofMillis(draft.delayMillis));
-            default -> throw new MalformedException("a fault of effect '" + draft.effect + "'");
+            default -> throw new MalformedException("unknown fault effect '" + draft.effect + "'");
         };
         Direction direction = switch (draft.direction) {
             case "in" -> Direction.IN;
             case "out" -> Direction.OUT;
             case "both" -> Direction.BOTH;
-            default -> throw new MalformedException("a fault of direction '" + draft.direction + "'");
+            default -> throw new MalformedException("unknown fault direction '" + draft.direction + "'");
         };
         return new MemberFault(effect, draft.peerId, direction, Duration.ofMillis(draft.remainingMillis));
     }

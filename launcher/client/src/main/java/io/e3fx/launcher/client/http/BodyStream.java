@@ -156,7 +156,7 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
             Part part = parts.pollFirst(idleTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
             if (part == null) {
                 throw new SocketTimeoutException(
-                        "nothing came for " + idleTimeout.get().toMillis() + " ms");
+                        "no data received for " + idleTimeout.get().toMillis() + " ms");
             }
             return part;
         } catch (InterruptedException e) {

@@ -33,7 +33,7 @@ final class ErrorCodec {
             }
         });
         if (draft.message == null) {
-            throw new MalformedException("an error without a message");
+            throw new MalformedException("the error response has no message");
         }
         return new EtcdError(httpStatus, draft.errorCode, draft.message, draft.cause, draft.etcdIndex);
     }

@@ -170,7 +170,7 @@ public final class Failover {
                     throw new ServerFaultException(answer.status(), "HTTP " + answer.status() + ": " + shown);
                 }
                 return new UnexpectedReplyException(
-                        answer.endpoint(), answer.status(), shown.isEmpty() ? "no text" : shown);
+                        answer.endpoint(), answer.status(), shown.isEmpty() ? "empty response body" : shown);
             }
             EtcdError error = answer.error();
             if (!isServerFault) {
@@ -189,7 +189,7 @@ public final class Failover {
             throw refusedHere(URI_TOO_LONG, "the key is too long for an HTTP request");
         }
         if (!request.isEncodable()) {
-            throw refusedHere(BAD_REQUEST, "the text has half of a surrogate pair, which has no bytes in UTF-8");
+            throw refusedHere(BAD_REQUEST, "the text contains an unpaired surrogate, which cannot be encoded as UTF-8");
         }
     }
 

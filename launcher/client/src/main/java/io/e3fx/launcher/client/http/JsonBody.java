@@ -67,7 +67,7 @@ public final class JsonBody {
             if (e.getCause() instanceof IOException failure) {
                 throw failure;
             }
-            throw new MalformedException("not the JSON of etcd's API: " + e.getOriginalMessage(), e);
+            throw new MalformedException("invalid etcd API response: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -109,7 +109,8 @@ public final class JsonBody {
     /** Makes sure that the parser stands at such a token. */
     public static void expect(JsonParser parser, JsonToken token) throws IOException {
         if (parser.currentToken() != token) {
-            throw new MalformedException("not the JSON of etcd's API: " + parser.currentToken() + ", not " + token);
+            throw new MalformedException(
+                    "invalid etcd API response: got " + parser.currentToken() + ", expected " + token);
         }
     }
 
@@ -142,7 +143,7 @@ public final class JsonBody {
             }
             total += bytes;
             if (total > maxBytes) {
-                throw new MalformedException("longer than the limit of this client");
+                throw new MalformedException("the response exceeds the client's size limit");
             }
             received.accept(total);
             return result;

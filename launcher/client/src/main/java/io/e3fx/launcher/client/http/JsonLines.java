@@ -45,7 +45,7 @@ public final class JsonLines<T> {
             }
             line.write(buffer, position, end - position);
             if (line.size() > maxEventBytes) {
-                throw new MalformedException("an event is longer than the limit of this client");
+                throw new MalformedException("an event exceeds the client's size limit");
             }
             position = Math.min(end + 1, filled);
             if (end < filled) {

@@ -43,11 +43,11 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         boolean isKnown =
                 Arrays.stream(Request.Method.values()).anyMatch(m -> m.name().equals(method));
         if (!isKnown) {
-            throw new IllegalArgumentException("not a method of the API: " + method);
+            throw new IllegalArgumentException("unsupported HTTP method: " + method);
         }
         query = Collections.unmodifiableSortedMap(new TreeMap<>(query));
         if (!path.startsWith("/")) {
-            throw new IllegalArgumentException("a path begins with a slash: " + path);
+            throw new IllegalArgumentException("the path must start with a slash: " + path);
         }
     }
 
@@ -143,7 +143,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         boolean wasThere =
                 text.indexOf(REPLACEMENT) >= 0 || text.toUpperCase(Locale.ROOT).contains(ENCODED);
         if (decoded.indexOf(REPLACEMENT) >= 0 && !wasThere) {
-            throw new IllegalArgumentException("not text in UTF-8: " + text);
+            throw new IllegalArgumentException("not valid UTF-8: " + text);
         }
         return decoded;
     }

@@ -102,11 +102,11 @@ public final class Transport implements AutoCloseable {
             tell(request, url, began, OptionalInt.of(response.statusCode()), null);
             return response;
         } catch (IOException e) {
-            String problem = Optional.ofNullable(e.getMessage()).orElse("no answer");
+            String problem = Optional.ofNullable(e.getMessage()).orElse("no response");
             tell(request, url, began, OptionalInt.empty(), problem);
             throw e;
         } catch (InterruptedException e) {
-            tell(request, url, began, OptionalInt.empty(), "given up");
+            tell(request, url, began, OptionalInt.empty(), "cancelled");
             throw e;
         }
     }
@@ -132,7 +132,7 @@ public final class Transport implements AutoCloseable {
         } catch (TimeoutException e) {
             abandon(answer);
             throw new NoAnswerException(
-                    "no answer within " + limits.answerTimeout().toMillis() + " ms", e);
+                    "no response within " + limits.answerTimeout().toMillis() + " ms", e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof ConnectException
@@ -150,7 +150,7 @@ public final class Transport implements AutoCloseable {
      */
     private static String refusalOverTls(HttpRequest request, Throwable cause) {
         return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)
-                ? "; perhaps it wants another certificate of the client"
+                ? "; the server may require a valid client certificate"
                 : "";
     }
 

@@ -35,7 +35,7 @@ final class PemFiles {
             try {
                 return Base64.getMimeDecoder().decode(base64);
             } catch (IllegalArgumentException e) {
-                throw new IOException(file + ": not PEM: " + e.getMessage(), e);
+                throw new IOException(file + ": invalid PEM: " + e.getMessage(), e);
             }
         }
     }
@@ -75,10 +75,10 @@ final class PemFiles {
                 }
             }
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + ": not a certificate: " + e.getMessage(), e);
+            throw new IOException(file + ": invalid certificate: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
-            throw new IOException(file + ": there is no PEM certificate in it");
+            throw new IOException(file + ": no PEM certificate found");
         }
         return certificates;
     }
@@ -117,7 +117,7 @@ final class PemFiles {
                 default -> {}
             }
         }
-        throw new IOException(file + ": there is no PEM private key in it");
+        throw new IOException(file + ": no PEM private key found");
     }
 
     private static byte[] opened(Path file, Block block, String password) throws IOException {
@@ -127,16 +127,16 @@ final class PemFiles {
             return der;
         }
         if (password.isEmpty()) {
-            throw new IOException(file + ": the key is encrypted; its password is needed");
+            throw new IOException(file + ": the key is encrypted and requires a password");
         }
         try {
             return isPkcs8
                     ? EncryptedKeys.pkcs8(der, password)
                     : EncryptedKeys.older(der, block.cipher().get(), password);
         } catch (BadPaddingException | InvalidKeySpecException | InvalidKeyException e) {
-            throw new IOException(file + ": the password of the key is another", e);
+            throw new IOException(file + ": wrong password for the key", e);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(file + ": the key can not be opened: " + e.getMessage(), e);
+            throw new IOException(file + ": cannot decrypt the key: " + e.getMessage(), e);
         }
     }
 
@@ -151,9 +151,9 @@ final class PemFiles {
         } catch (NoSuchFileException e) {
             throw new IOException(file + ": no such file", e);
         } catch (AccessDeniedException e) {
-            throw new IOException(file + ": you may not read it", e);
+            throw new IOException(file + ": permission denied", e);
         } catch (IOException e) {
-            throw new IOException(file + ": can not be read: " + e.getMessage(), e);
+            throw new IOException(file + ": cannot read the file: " + e.getMessage(), e);
         }
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);
@@ -178,7 +178,7 @@ final class PemFiles {
                 last = e;
             }
         }
-        throw new IOException(file + ": not a private key of a known kind", last);
+        throw new IOException(file + ": unsupported private key type", last);
     }
 
     /** Wraps a key of an older form as PKCS #8 (RFC 5208): version, algorithm, the key's own bytes. */
@@ -200,9 +200,9 @@ final class PemFiles {
                 position = end;
             }
         } catch (IndexOutOfBoundsException e) {
-            throw new IOException(file + ": the key is cut off", e);
+            throw new IOException(file + ": the key is truncated", e);
         }
-        throw new IOException(file + ": the key does not name its curve");
+        throw new IOException(file + ": the key does not specify its curve");
     }
 
     private static int contentStart(byte[] der, int position) {

@@ -114,11 +114,11 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
             List<X509Certificate> chain = PemFiles.certificates(certificate.get());
             PrivateKey privateKey = PemFiles.privateKey(keyFile, password);
             if (!areTogether(privateKey, chain.getFirst())) {
-                throw new IOException(keyFile + ": this is not the key of the certificate " + certificate.get());
+                throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
             }
             store.setKeyEntry("client", privateKey, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
         } else if (certificate.isPresent() || key.isPresent()) {
-            throw new IOException("a certificate and its key must both be given: key "
+            throw new IOException("a certificate and its key are both required: key "
                     + key.map(Path::toString).orElse("none")
                     + ", certificate "
                     + certificate.map(Path::toString).orElse("none"));
@@ -137,15 +137,12 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
                 }
             }
             if (store.size() == 0) {
-                throw new IOException("there is no private key in it");
+                throw new IOException("no private key found");
             }
         } catch (IOException | GeneralSecurityException e) {
             boolean isPassword = e.getCause() instanceof java.security.UnrecoverableKeyException;
             throw new IOException(
-                    file
-                            + ": "
-                            + (isPassword ? "its password is another" : "neither PEM nor PKCS #12: " + e.getMessage()),
-                    e);
+                    file + ": " + (isPassword ? "wrong password" : "neither PEM nor PKCS #12: " + e.getMessage()), e);
         }
     }
 

@@ -51,7 +51,7 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
         return new EtcdError(
                 BAD_REQUEST,
                 OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED),
-                "The events since then are not told one by one",
+                "The events since that index cannot be replayed individually",
                 Optional.of(since + ", now " + until),
                 OptionalLong.of(until));
     }

@@ -53,7 +53,7 @@ final class ClusterCodec {
             }
         });
         if (draft.id.isEmpty()) {
-            throw new MalformedException("a member without an ID");
+            throw new MalformedException("a member has no ID");
         }
         return new Member(draft.id, draft.name, draft.peerUrls, draft.clientUrls);
     }
@@ -120,7 +120,7 @@ final class ClusterCodec {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            throw new MalformedException("not a URL: " + text, e);
+            throw new MalformedException("invalid URL: " + text, e);
         }
     }
 

@@ -51,7 +51,7 @@ public final class KeysCodec {
             }
         });
         if (draft.action == null || draft.node == null) {
-            throw new MalformedException("not the JSON of the v2 API: no action or no node");
+            throw new MalformedException("invalid v2 API response: missing action or node");
         }
         return new Event(draft.action, draft.node, Optional.ofNullable(draft.prevNode));
     }
@@ -70,7 +70,7 @@ public final class KeysCodec {
             }
         });
         if (draft.node == null) {
-            throw new MalformedException("not the JSON of the v2 API: no node");
+            throw new MalformedException("invalid v2 API response: missing node");
         }
         return draft.node;
     }
@@ -115,8 +115,8 @@ public final class KeysCodec {
                     }
                 }
                 case END_ARRAY -> {}
-                case null -> throw new MalformedException("the JSON ends too early");
-                default -> throw new MalformedException("not the JSON of the v2 API: a node that is none");
+                case null -> throw new MalformedException("unexpected end of JSON input");
+                default -> throw new MalformedException("invalid v2 API response: malformed node");
             }
         }
     }
@@ -125,7 +125,7 @@ public final class KeysCodec {
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new MalformedException("not a time: " + text, e);
+            throw new MalformedException("invalid timestamp: " + text, e);
         }
     }
 

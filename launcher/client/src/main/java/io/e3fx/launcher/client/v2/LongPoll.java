@@ -33,7 +33,7 @@ record LongPoll(Failover failover) {
             try {
                 Optional<Event> event = lines.next();
                 if (event.isEmpty()) {
-                    throw new IOException("the member ended the watch");
+                    throw new IOException("the member closed the watch");
                 }
                 return answer.reply(event);
             } catch (SocketTimeoutException e) {
@@ -64,7 +64,7 @@ record LongPoll(Failover failover) {
                     if (event.isPresent()) {
                         return answer.reply(event.get());
                     }
-                    throw new IOException("the member ended the watch");
+                    throw new IOException("the member closed the watch");
                 } catch (IOException e) {
                     boolean isShort = System.nanoTime() - begun < SHORT_WATCH.toNanos();
                     shortLived = isShort ? shortLived + 1 : 0;

@@ -75,7 +75,7 @@ final class V2AccountAccess implements AccountAccess {
         return switch (keys) {
             case Keys.Key(Bytes name) -> name.text();
             case Keys.Prefix(Bytes start) -> start.text() + ALL_THAT_BEGIN_SO;
-            case Keys.Range _ -> throw new IllegalArgumentException("the v2 API knows no ranges: " + keys);
+            case Keys.Range _ -> throw new IllegalArgumentException("the v2 API does not support key ranges");
         };
     }
 

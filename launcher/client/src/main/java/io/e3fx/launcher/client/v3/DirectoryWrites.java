@@ -31,7 +31,7 @@ final class DirectoryWrites {
 
     static RefusedException noTtl(V3Calls calls, Key directory) {
         return GrpcErrors.inWords(
-                "only keys have a time in the v3 API, not the directory " + directory,
+                "the v3 API supports a TTL only on keys, not on the directory " + directory,
                 calls.rotation().endpoints().getFirst());
     }
 

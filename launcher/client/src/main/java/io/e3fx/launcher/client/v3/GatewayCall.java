@@ -147,7 +147,7 @@ record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message
         try {
             return ResponseHeader.parseFrom(((Message) answer.getField(header)).toByteString());
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("read as one already", e);
+            throw new IllegalStateException("cannot parse a response header that was already parsed", e);
         }
     }
 }

@@ -65,7 +65,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
             return Optional.empty();
         }
         if (read < PREFIX_BYTES || prefix[0] != 0) {
-            throw new EOFException("not a message of gRPC");
+            throw new EOFException("invalid gRPC message");
         }
         int length = ByteBuffer.wrap(prefix).getInt(1);
         if (length > WatchFragments.FRAGMENT_BYTES && rpc.equals(V3Method.WATCH)) {
@@ -77,11 +77,11 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
             throw new GrpcException(GrpcException.RESOURCE_EXHAUSTED, TOO_LARGE + maxBytes + " bytes");
         }
         if (length < 0 || length > maxBytes) {
-            throw new IOException("an answer of more than " + maxBytes + " bytes");
+            throw new IOException("the response exceeds " + maxBytes + " bytes");
         }
         byte[] message = new byte[length];
         if (read(message) < length) {
-            throw new EOFException("the answer ended in the midst of a message");
+            throw new EOFException("the response ended in the middle of a message");
         }
         return Optional.of(rpc.parser().parseFrom(message));
     }
@@ -97,7 +97,7 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
         String status = fields.get(STATUS);
         if (status == null) {
-            throw new EOFException("the answer ended without a status");
+            throw new EOFException("the response ended without a status");
         }
         if (!status.equals("0")) {
             String message = Optional.ofNullable(fields.get("grpc-message")).orElse("");

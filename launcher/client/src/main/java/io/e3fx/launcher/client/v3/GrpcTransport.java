@@ -89,7 +89,7 @@ final class GrpcTransport implements AutoCloseable {
         try {
             http.start();
         } catch (Exception e) {
-            throw new IllegalStateException("the client cannot start", e);
+            throw new IllegalStateException("cannot start the client", e);
         }
     }
 
@@ -130,9 +130,9 @@ final class GrpcTransport implements AutoCloseable {
     <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), token, limits.idleTimeout())) {
-            A message = answer.next().orElseThrow(() -> new EOFException("the answer has no message"));
+            A message = answer.next().orElseThrow(() -> new EOFException("the response has no message"));
             if (answer.next().isPresent()) {
-                throw new IOException("the answer has more than one message");
+                throw new IOException("the response has more than one message");
             }
             return message;
         }
@@ -163,7 +163,7 @@ final class GrpcTransport implements AutoCloseable {
         options.listener().sending("POST", shown, text);
         long began = System.nanoTime();
         OptionalInt status = OptionalInt.empty();
-        Optional<String> problem = Optional.of("given up");
+        Optional<String> problem = Optional.of("cancelled");
         try {
             AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
             for (int i = 0; i < questions.size(); i++) {
@@ -212,7 +212,7 @@ final class GrpcTransport implements AutoCloseable {
             String type = Optional.ofNullable(response.getHeaders().get("content-type"))
                     .orElse("");
             if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
-                var _ = request.abort(new IOException("no gRPC"));
+                var _ = request.abort(new IOException("not a gRPC response"));
                 throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
             }
             return new GrpcAnswer<>(request, content, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
@@ -222,7 +222,7 @@ final class GrpcTransport implements AutoCloseable {
         } catch (TimeoutException e) {
             var _ = request.abort(e);
             throw new NoAnswerException(
-                    "no answer within " + limits.answerTimeout().toMillis() + " ms", e);
+                    "no response within " + limits.answerTimeout().toMillis() + " ms", e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof ConnectException
@@ -242,7 +242,7 @@ final class GrpcTransport implements AutoCloseable {
         try {
             http.stop();
         } catch (Exception e) {
-            throw new IllegalStateException("the client cannot stop", e);
+            throw new IllegalStateException("cannot stop the client", e);
         }
     }
 }

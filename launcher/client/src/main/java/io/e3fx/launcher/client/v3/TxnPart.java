@@ -58,7 +58,9 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
                     Write.CreateDirectory _,
                     Write.SetDirectory _,
                     Write.UpdateDirectory _,
-                    Write.DeleteDirectory _ -> throw new IllegalArgumentException("not in a transaction: " + write);
+                    Write.DeleteDirectory _ ->
+                throw new IllegalArgumentException(
+                        "not supported in a transaction: " + write.getClass().getSimpleName());
         };
     }
 

@@ -72,7 +72,7 @@ public final class V3Calls {
     /** The same for reads at one revision. Writes are rejected. */
     V3Calls at(long revision) {
         if (revision < 1) {
-            throw new IllegalArgumentException("revisions begin at 1: " + revision);
+            throw new IllegalArgumentException("the revision must be at least 1: " + revision);
         }
         return new V3Calls(this, transport, revision);
     }
@@ -139,7 +139,7 @@ public final class V3Calls {
                 rpc.isRead(),
                 endpoint -> asUser(endpoint, rpc, token -> {
                     GrpcAnswer<A> answer = transport.open(endpoint, rpc, questions, token);
-                    A first = answer.next().orElseThrow(() -> new IOException("the answer is empty"));
+                    A first = answer.next().orElseThrow(() -> new IOException("the response is empty"));
                     return new Opened<>(answer, reply(endpoint, rpc, first));
                 }));
     }

@@ -289,7 +289,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
             // Each range has a stream of its own: the last event of one says nothing of the others.
             throw GrpcErrors.refused(
                     ErrorCode.EVENT_INDEX_CLEARED,
-                    "Several ranges are not taken up where they ended",
+                    "A watch on multiple ranges cannot be resumed",
                     path,
                     since,
                     endpoints().getFirst());

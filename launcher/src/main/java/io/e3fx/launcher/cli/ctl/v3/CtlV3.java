@@ -31,7 +31,8 @@ public final class CtlV3 {
     private static final int INTERRUPTED = 130;
 
     private static final String NO_CLUSTER =
-            "Nobody said where the cluster is: name it with --endpoints URL[,URL] or $ETCDCTL_ENDPOINTS, or start one with 'e3fx up'.";
+            "No endpoints were specified: use --endpoints URL[,URL] or $ETCDCTL_ENDPOINTS, or"
+                    + " start a cluster with 'e3fx up'.";
 
     private static final String API_LEVEL = "3.4";
 
@@ -90,8 +91,7 @@ public final class CtlV3 {
     }
 
     private CommandLine commandLine() {
-        CommandLine ctl = group(
-                "e3fx " + commandName, "Keys and members from the command line, as etcdctl does it with the v3 API.");
+        CommandLine ctl = group("e3fx " + commandName, "Manage keys and members, like etcdctl with the v3 API.");
         ctl.getCommandSpec()
                 .usageMessage()
                 .footer(
@@ -105,7 +105,7 @@ public final class CtlV3 {
                 ctl,
                 "put",
                 "KEY [VALUE]",
-                "Set a key; a missing value is read from standard input.",
+                "Set a key; if the value is omitted, it is read from standard input.",
                 V3KeyCommands::put,
                 V3Flag.PREV_KV,
                 V3Flag.LEASE,
@@ -140,14 +140,14 @@ public final class CtlV3 {
                 ctl,
                 "txn",
                 "",
-                "Do several things at once, if what was compared is so; read from standard input.",
+                "Run a transaction read from standard input.",
                 new V3TxnCommand(this)::run,
                 V3Flag.INTERACTIVE);
         add(
                 ctl,
                 "watch",
                 "KEY [RANGE_END]",
-                "Print changes until Ctrl+C.",
+                "Watch keys and print events until Ctrl+C.",
                 V3WatchCommand::run,
                 V3Flag.PREFIX,
                 V3Flag.REV,
@@ -156,44 +156,38 @@ public final class CtlV3 {
                 ctl,
                 "compaction",
                 "REVISION",
-                "Forget what was before a revision.",
+                "Compact the history before a revision.",
                 V3KeyCommands::compact,
                 V3Flag.PHYSICAL);
-        CommandLine lease = group(ctl, "lease", "Leases, which end the keys that hang on them.");
-        add(lease, "grant", "SECONDS", "Make a lease.", V3LeaseCommands::grant);
-        add(lease, "revoke", "ID", "End a lease and its keys.", V3LeaseCommands::revoke);
-        add(lease, "timetolive", "ID", "Say how long a lease has.", V3LeaseCommands::timeToLive, V3Flag.KEYS);
+        CommandLine lease = group(ctl, "lease", "Manage leases; keys attached to a lease are deleted when it expires.");
+        add(lease, "grant", "SECONDS", "Grant a lease.", V3LeaseCommands::grant);
+        add(lease, "revoke", "ID", "Revoke a lease and delete its keys.", V3LeaseCommands::revoke);
+        add(lease, "timetolive", "ID", "Show the remaining TTL of a lease.", V3LeaseCommands::timeToLive, V3Flag.KEYS);
         add(lease, "list", "", "List all leases.", V3LeaseCommands::list);
-        add(lease, "keep-alive", "ID", "Renew a lease until Ctrl+C.", V3LeaseCommands::keepAlive, V3Flag.ONCE);
-        CommandLine member = group(ctl, "member", "The members of the cluster.");
+        add(lease, "keep-alive", "ID", "Keep a lease alive until Ctrl+C.", V3LeaseCommands::keepAlive, V3Flag.ONCE);
+        CommandLine member = group(ctl, "member", "Manage cluster members.");
         add(member, "list", "", "List the members.", V3MemberCommands::list);
         add(
                 member,
                 "add",
                 "NAME",
-                "Add a member, and print what it has to be started with.",
+                "Add a member and print the settings to start it with.",
                 V3MemberCommands::add,
                 V3Flag.PEER_URLS,
                 V3Flag.LEARNER);
         add(member, "remove", "ID", "Remove a member.", V3MemberCommands::remove);
-        add(
-                member,
-                "update",
-                "ID",
-                "Change where the others reach a member.",
-                V3MemberCommands::update,
-                V3Flag.PEER_URLS);
-        add(member, "promote", "ID", "Let a learner vote.", V3MemberCommands::promote);
-        CommandLine endpoint = group(ctl, "endpoint", "Each of the members that --endpoints names.");
-        add(endpoint, "health", "", "Say whether they serve.", V3MemberCommands::health, V3Flag.CLUSTER);
+        add(member, "update", "ID", "Update the peer URLs of a member.", V3MemberCommands::update, V3Flag.PEER_URLS);
+        add(member, "promote", "ID", "Promote a learner to a voting member.", V3MemberCommands::promote);
+        CommandLine endpoint = group(ctl, "endpoint", "Query each endpoint in --endpoints.");
+        add(endpoint, "health", "", "Check the health of each endpoint.", V3MemberCommands::health, V3Flag.CLUSTER);
         add(
                 endpoint,
                 "status",
                 "",
-                "Print version, size, leader and indexes.",
+                "Print the version, database size, leader and Raft indexes.",
                 V3MemberCommands::status,
                 V3Flag.CLUSTER);
-        CommandLine alarm = group(ctl, "alarm", "The alarms of the cluster, such as NOSPACE.");
+        CommandLine alarm = group(ctl, "alarm", "Manage cluster alarms, such as NOSPACE.");
         add(alarm, "list", "", "List the active alarms.", V3MaintenanceCommands::listAlarms);
         add(alarm, "disarm", "", "Disarm all alarms, and print them.", V3MaintenanceCommands::disarm);
         add(
@@ -203,16 +197,16 @@ public final class CtlV3 {
                 "Free the space of compacted history on each endpoint.",
                 V3MaintenanceCommands::defragment,
                 V3Flag.CLUSTER);
-        add(ctl, "move-leader", "ID", "Let another member lead.", V3MemberCommands::moveLeader);
-        CommandLine auth = group(ctl, "auth", "Whether users have to log in.");
-        add(auth, "enable", "", "From now on.", V3AuthCommands::enable);
-        add(auth, "disable", "", "No more.", V3AuthCommands::disable);
-        CommandLine user = group(ctl, "user", "Who may log in.");
+        add(ctl, "move-leader", "ID", "Transfer leadership to another member.", V3MemberCommands::moveLeader);
+        CommandLine auth = group(ctl, "auth", "Enable or disable authentication.");
+        add(auth, "enable", "", "Enable authentication.", V3AuthCommands::enable);
+        add(auth, "disable", "", "Disable authentication.", V3AuthCommands::disable);
+        CommandLine user = group(ctl, "user", "Manage users.");
         add(
                 user,
                 "add",
                 "NAME[:PASSWORD]",
-                "Add a user; a missing password is asked for.",
+                "Add a user; prompts if the password is omitted.",
                 V3AuthCommands::addUser,
                 V3Flag.NEW_USER_PASSWORD,
                 V3Flag.NO_PASSWORD,
@@ -220,19 +214,19 @@ public final class CtlV3 {
         add(user, "delete", "NAME", "Delete a user.", V3AuthCommands::deleteUser);
         add(user, "get", "NAME", "Print a user's roles.", V3AuthCommands::getUser, V3Flag.DETAIL);
         add(user, "list", "", "List all users.", V3AuthCommands::listUsers);
-        add(user, "passwd", "NAME", "Change a password.", V3AuthCommands::changePassword, V3Flag.INTERACTIVE);
-        add(user, "grant-role", "NAME ROLE", "Give a user a role.", V3AuthCommands::grantRole);
-        add(user, "revoke-role", "NAME ROLE", "Take a role from a user.", V3AuthCommands::revokeRole);
-        CommandLine role = group(ctl, "role", "What users may do.");
+        add(user, "passwd", "NAME", "Change a user's password.", V3AuthCommands::changePassword, V3Flag.INTERACTIVE);
+        add(user, "grant-role", "NAME ROLE", "Grant a role to a user.", V3AuthCommands::grantRole);
+        add(user, "revoke-role", "NAME ROLE", "Revoke a role from a user.", V3AuthCommands::revokeRole);
+        CommandLine role = group(ctl, "role", "Manage roles and their permissions.");
         add(role, "add", "NAME", "Add a role.", V3AuthCommands::addRole);
         add(role, "delete", "NAME", "Delete a role.", V3AuthCommands::deleteRole);
-        add(role, "get", "NAME", "Print a role's rights.", V3AuthCommands::getRole);
+        add(role, "get", "NAME", "Print a role's permissions.", V3AuthCommands::getRole);
         add(role, "list", "", "List all roles.", V3AuthCommands::listRoles);
         add(
                 role,
                 "grant-permission",
                 "NAME read|write|readwrite KEY [RANGE_END]",
-                "Give a role a right.",
+                "Grant a permission to a role.",
                 V3AuthCommands::grantPermission,
                 V3Flag.PREFIX,
                 V3Flag.FROM_KEY);
@@ -240,13 +234,13 @@ public final class CtlV3 {
                 role,
                 "revoke-permission",
                 "NAME KEY [RANGE_END]",
-                "Take a right from a role.",
+                "Revoke a permission from a role.",
                 V3AuthCommands::revokePermission,
                 V3Flag.PREFIX,
                 V3Flag.FROM_KEY);
         add(ctl, "version", "", "Print the version.", this::version);
         CommandLine help = new CommandLine(new CommandLine.HelpCommand());
-        help.getCommandSpec().usageMessage().description("Show the help of a command.");
+        help.getCommandSpec().usageMessage().description("Show help for a command.");
         ctl.addSubcommand(help);
         configure(ctl);
         return ctl;
@@ -351,7 +345,7 @@ public final class CtlV3 {
             boolean isFlag = unmatched.isUnknownOption();
             message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
             if (ELSEWHERE.contains(word)) {
-                message = word + " is not supported here, only by etcdctl itself";
+                message = word + " is not supported by e3fx; use etcd's own etcdctl";
             }
         }
         fail(V3CommandException.FAILED, message);

@@ -152,7 +152,7 @@ final class V3Session implements AutoCloseable {
             case OutcomeUnknownException unknown ->
                 unknown.error().isPresent()
                         ? unknown.error().get().message()
-                        : unknown.attempt() + "; it may have been done all the same: look before you repeat it";
+                        : unknown.attempt() + "; the request may have been applied anyway: check before you retry";
             default -> String.valueOf(e.getMessage());
         };
     }

@@ -30,7 +30,7 @@ final class V3WatchCommand {
     static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
         if (arguments.parsed().originalArgs().contains("--")) {
-            throw V3CommandException.arguments("running a command for each event is not supported here");
+            throw V3CommandException.arguments("running a command for each event is not supported by e3fx");
         }
         List<String> words = arguments.words();
         if (words.isEmpty()) {

@@ -277,7 +277,7 @@ class StoppedClusterTest {
                 even.resolve("cluster.json"),
                 "{\"format\":1,\"basePort\":4001,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
                         + "{\"name\":\"etcd2\",\"clientPort\":4051,\"peerPort\":4052}]}");
-        assertThat(run("up", "even", "-m", "1", "-p", "4001").err()).contains("has 2 members");
+        assertThat(run("up", "even", "-m", "1", "-p", "4001").err()).contains("already exists with 2 members");
         assertThat(run("up", "even", "-p", "4051").err()).contains("already exists with different ports");
 
         Path file = Files.writeString(home.resolve("file"), "");

@@ -45,6 +45,7 @@ class ArchitectureTest {
             tabs: editor fx keys page session
             members: fx page session
             local: fx members page session text value
+            timeline: fx members page session
             leases: fx keys page session
             accounts: fx page session
             changes: compare editor formats fx keys page session terminal text value
@@ -141,6 +142,10 @@ class ArchitectureTest {
                         "local.StartProgress",
                         "shell.Settings",
                         "events.EventRing",
+                        "timeline.History",
+                        "timeline.Track",
+                        "timeline.GapDetector",
+                        "timeline.ProbeSchedule",
                         "events.SeenEvent",
                         "accounts.AccountForm",
                         "accounts.AccountSelection",

@@ -10,6 +10,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
@@ -109,8 +110,52 @@ class Pictures {
         tools();
         menus();
         home();
+        failover();
         troubles();
         assertThat(screenshots.problems()).isEmpty();
+    }
+
+    /** Only the README's picture of a failover. */
+    @Test
+    void ofAFailover() throws Exception {
+        fire("#start-local");
+        driver.await("started", START, () -> driver.hasWorkspace() && says("status.live"));
+        failover();
+        assertThat(screenshots.problems()).isEmpty();
+    }
+
+    /** Fills the timeline with a minute of writes, in which the leader is killed and later started again. */
+    private void failover() throws Exception {
+        driver.open("timeline");
+        MembersViewModel members = driver.workspace().members();
+        driver.await(
+                "all members",
+                START,
+                () -> members.clusterProperty().get().upCount() == 3
+                        && members.clusterProperty().get().leader().isPresent());
+        writeFor(Duration.ofSeconds(25));
+        String leader = FxExtension.onFx(
+                () -> members.clusterProperty().get().leader().orElseThrow().name());
+        driver.robot().interact(() -> members.kill(leader));
+        writeFor(Duration.ofSeconds(12));
+        driver.robot().interact(() -> members.start(leader));
+        writeFor(Duration.ofSeconds(18));
+        driver.await("it is back", START, () -> members.clusterProperty().get().upCount() == 3);
+        picture("timeline");
+        driver.open("keys");
+    }
+
+    private void writeFor(Duration duration) throws InterruptedException {
+        long endNanos = System.nanoTime() + duration.toNanos();
+        for (int i = 0; System.nanoTime() - endNanos < 0; i++) {
+            // Some fail during the election.
+            var _ = driver.workspace()
+                    .cluster()
+                    .session()
+                    .keys()
+                    .write(new Write.Set(Key.of("/metrics/worker-" + i % 20), Bytes.of("x".repeat(500)), Ttl.NONE));
+            Frames.await(3);
+        }
     }
 
     private void firstPage() throws Exception {

@@ -77,6 +77,11 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Tests whether the cluster commits writes. */
+    default Optional<WriteProbe> writeProbe() {
+        return Optional.empty();
+    }
+
     /** Requests written by hand. */
     default Optional<RawRequests> rawRequests() {
         return Optional.empty();

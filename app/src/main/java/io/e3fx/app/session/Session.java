@@ -45,6 +45,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final KeyAccess keys;
     private final WatchLoop watch;
     private final MemberPoll poll;
+    private final EtcdWriteProbe writeProbe;
 
     /**
      * Creates it; {@link #start()} connects. The session calls the listeners on threads of its own.
@@ -86,6 +87,12 @@ public final class Session implements KeyspaceSession, RawRequests {
                 : Clients.v2(
                         access.endpoints(),
                         access.anyCluster().withWriting(writeRule).withListener(actions));
+        this.writeProbe = new EtcdWriteProbe(
+                access.endpoints(),
+                access.anyCluster()
+                        .withWriting(writeRule)
+                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER)),
+                cluster);
         this.executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("session-", 0).factory());
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
@@ -208,6 +215,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public Optional<WriteProbe> writeProbe() {
+        return Optional.of(writeProbe);
+    }
+
+    @Override
     public void start() {
         executor.execute(watch);
         executor.execute(poll);
@@ -228,6 +240,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         client.useEndpoints(used);
         http.useEndpoints(used);
         pollClient.useEndpoints(used);
+        writeProbe.use(List.copyOf(standings.keySet()));
         watch.follow(standings);
     }
 
@@ -235,6 +248,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     public void close() {
         watch.close();
         executor.shutdownNow();
+        writeProbe.close();
         pollClient.close();
         client.close();
         http.close();

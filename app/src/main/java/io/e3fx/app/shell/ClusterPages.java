@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
@@ -7,6 +8,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.launcher.client.ApiVersion;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     private final PageContext context;
     private final PagesHost host;
     private final Keyspaces keyspaces;
+    private final TimelineViewModel timeline;
     private final Map<ApiVersion, Workspace> pages = new EnumMap<>(ApiVersion.class);
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
@@ -45,6 +48,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         this.memory = memory;
         this.context = context;
         this.host = host;
+        this.timeline = new TimelineViewModel(actions instanceof LocalMembers, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
         show(open(access));
     }
@@ -85,6 +89,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
+        timeline.follow(page.cluster().session(), page.cluster().members());
         setCenter(page);
         shown.set(page);
     }
@@ -100,13 +105,14 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        timeline.close();
         keyspaces.close();
         pages.values().forEach(Workspace::close);
     }
 
     private Workspace open(ClusterAccess access) {
         PageContext own = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
-        ClusterViewModel cluster = new ClusterViewModel(keyspaces.opener(access), actions, own);
+        ClusterViewModel cluster = new ClusterViewModel(keyspaces.opener(access), actions, timeline, own);
         Workspace page = new Workspace(cluster, counts, memory, own, host);
         pages.put(access.api(), page);
         cluster.statusProperty()

@@ -26,6 +26,7 @@ import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.tabs.KeyTabsViewModel;
 import io.e3fx.app.tabs.TabsSync;
+import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
@@ -52,6 +53,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final MarkedKeys bookmarks = new MarkedKeys();
     private final MarkedKeys watched = new MarkedKeys();
     private final MembersViewModel members;
+    private final TimelineViewModel timeline;
     private final RequestsViewModel requests;
     private final Optional<LeasesViewModel> leases;
     private final Optional<LogsViewModel> logs;
@@ -62,7 +64,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private ConnectionStatus watch = ConnectionStatus.CONNECTING;
 
     /** Opens the session; {@link #start()} connects it. */
-    ClusterViewModel(KeyspaceSession.Opener opener, MemberActions memberActions, PageContext context) {
+    ClusterViewModel(
+            KeyspaceSession.Opener opener,
+            MemberActions memberActions,
+            TimelineViewModel timeline,
+            PageContext context) {
+        this.timeline = timeline;
         this.memberActions = memberActions;
         members = new MembersViewModel(memberActions);
         requests = new RequestsViewModel(this::memberName);
@@ -140,6 +147,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The members. */
     public MembersViewModel members() {
         return members;
+    }
+
+    /** The history of the cluster, which the pages of both keyspaces share. */
+    public TimelineViewModel timeline() {
+        return timeline;
     }
 
     /** What can be done to the members' processes. */

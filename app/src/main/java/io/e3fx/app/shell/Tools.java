@@ -16,6 +16,7 @@ import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.tabs.DraftsTool;
+import io.e3fx.app.timeline.TimelineTool;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -40,6 +41,7 @@ final class Tools {
                     List.of(),
                     (page, of) -> new OverviewTool(
                             page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
+            Kind.of(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
             Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),

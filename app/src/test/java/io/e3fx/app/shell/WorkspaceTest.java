@@ -20,6 +20,7 @@ import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
@@ -78,7 +79,8 @@ class WorkspaceTest {
                 new ValueChoices());
         KeyspaceSession.Opener opener = (feed, members, requests) ->
                 new Session(ClusterAccess.of(NOBODY), feed, members, requests, context.clock());
-        ClusterViewModel cluster = new ClusterViewModel(opener, MemberActions.none(), context);
+        ClusterViewModel cluster = new ClusterViewModel(
+                opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
         workspace =
                 new Workspace(cluster, new SimpleObjectProperty<>(both), memory(context), context, new NoDesk(stage));

@@ -32,8 +32,10 @@ import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
+import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
@@ -328,6 +330,19 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     @Override
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
         return calls.ask(V3Method.RANGE, calls.question()).map(_ -> true);
+    }
+
+    /**
+     * Commits a Raft entry that changes no key and no revision: a transaction whose only operation is an empty transaction.
+     * Any operation but a range makes a transaction a write. It names no key, so it needs no permission, and it takes no
+     * space, so NOSPACE does not reject it. Requires etcd 3.3.
+     */
+    public void commitNoOp() throws EtcdException, InterruptedException {
+        RequestOp empty = RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.getDefaultInstance())
+                .build();
+        var _ = calls.ask(
+                V3Method.TXN, TxnRequest.newBuilder().addSuccess(empty).build());
     }
 
     @Override

@@ -1,0 +1,72 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Probes over the v3 API, whichever keyspace the session shows: both share one Raft log. Connects on first use. */
+final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
+
+    private final ClientOptions options;
+    private final ClusterIdentity cluster;
+    private volatile List<Endpoint> endpoints;
+    private @Nullable V3Client client;
+    private boolean isClosed;
+
+    /** The options must not name the cluster: the session's identity tracks indexes that may be those of the v2 API. */
+    EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
+        this.endpoints = endpoints;
+        this.options = options;
+        this.cluster = cluster;
+    }
+
+    void use(List<Endpoint> all) {
+        endpoints = all;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return endpoints;
+    }
+
+    @Override
+    public Result<Duration> send(Endpoint endpoint) throws InterruptedException {
+        try {
+            V3Client member = client().via(endpoint);
+            // Another cluster may have taken over the port.
+            Optional<String> id = member.members().clusterId();
+            if (id.isEmpty() || !id.equals(cluster.id())) {
+                return new Result.Failed<>(new Problem.OtherCluster(endpoint.toString()));
+            }
+            long startNanos = System.nanoTime();
+            member.commitNoOp();
+            return new Result.Done<>(Duration.ofNanos(System.nanoTime() - startNanos));
+        } catch (EtcdException failure) {
+            return new Result.Failed<>(Problem.of(failure));
+        }
+    }
+
+    private synchronized V3Client client() throws InterruptedException {
+        if (isClosed) {
+            throw new InterruptedException("the session is closed");
+        }
+        if (client == null) {
+            client = Clients.v3(endpoints, options);
+        }
+        return client;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (client != null) {
+            client.close();
+        }
+    }
+}

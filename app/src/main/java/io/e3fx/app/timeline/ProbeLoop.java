@@ -1,0 +1,130 @@
+package io.e3fx.app.timeline;
+
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.WriteProbe;
+import io.e3fx.launcher.client.Endpoint;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends write probes to the members in turn, without waiting for earlier ones, so that a hanging request does not lengthen a
+ * gap. Stops for good when a probe is rejected. Results are buffered and never wake the FX thread. Thread-safe.
+ */
+final class ProbeLoop implements AutoCloseable {
+
+    /** More than the fast schedule sends within the timeouts of a probe. */
+    private static final int MAX_IN_FLIGHT = 64;
+
+    private static final int MAX_BUFFERED = 4_096;
+
+    private final WriteProbe probe;
+    private final InstantSource clock;
+    private final ProbeSchedule schedule = new ProbeSchedule();
+    private final List<ProbeEvent> buffer = new ArrayList<>();
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("write-probe-", 0).factory());
+    private Optional<Problem> rejection = Optional.empty();
+    private int inFlight;
+    private int turn;
+
+    ProbeLoop(WriteProbe probe, InstantSource clock) {
+        this.probe = probe;
+        this.clock = clock;
+    }
+
+    void start() {
+        threads.execute(this::run);
+    }
+
+    synchronized void setShown(boolean isShown) {
+        schedule.setShown(isShown);
+        notifyAll();
+    }
+
+    synchronized void disturbed() {
+        schedule.disturbed(clock.instant());
+        notifyAll();
+    }
+
+    /** Removes and returns the events since the last call. */
+    synchronized List<ProbeEvent> drain() {
+        List<ProbeEvent> events = List.copyOf(buffer);
+        buffer.clear();
+        return events;
+    }
+
+    synchronized Optional<Problem> rejection() {
+        return rejection;
+    }
+
+    @Override
+    public synchronized void close() {
+        add(new ProbeEvent.Interrupted());
+        threads.shutdownNow();
+    }
+
+    private synchronized void run() {
+        try {
+            while (!threads.isShutdown()) {
+                Instant now = clock.instant();
+                Duration remaining = inFlight < MAX_IN_FLIGHT ? schedule.remaining(now) : ProbeSchedule.FAST;
+                if (remaining.isPositive()) {
+                    TimeUnit.NANOSECONDS.timedWait(this, remaining.toNanos());
+                } else {
+                    sendNext(now);
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sendNext(Instant now) {
+        if (schedule.hasSkipped(now)) {
+            add(new ProbeEvent.Interrupted());
+        }
+        List<Endpoint> endpoints = probe.endpoints();
+        turn = (turn + 1) % endpoints.size();
+        Endpoint member = endpoints.get(turn);
+        schedule.sent(now);
+        add(new ProbeEvent.Sent(now, endpoints.size()));
+        inFlight++;
+        threads.execute(() -> {
+            try {
+                completed(probe.send(member));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private synchronized void completed(Result<Duration> result) {
+        inFlight--;
+        if (threads.isShutdown()) {
+            return;
+        }
+        if (result instanceof Result.Done<Duration>(Duration latency)) {
+            schedule.acknowledged();
+            add(new ProbeEvent.Acknowledged(clock.instant(), latency));
+        } else if (result instanceof Result.Failed<Duration>(Problem.Refused refused)) {
+            rejection = Optional.of(refused);
+            close();
+        }
+    }
+
+    private void add(ProbeEvent event) {
+        if (buffer.size() >= MAX_BUFFERED) {
+            buffer.clear();
+            buffer.add(new ProbeEvent.Interrupted());
+        }
+        buffer.add(event);
+    }
+}

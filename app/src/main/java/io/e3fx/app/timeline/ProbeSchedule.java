@@ -1,0 +1,56 @@
+package io.e3fx.app.timeline;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when a write probe is due. Each costs every member an fsync, so they are rare while nobody looks and nothing happens. */
+final class ProbeSchedule {
+
+    static final Duration FAST = Duration.ofMillis(100);
+    static final Duration SHOWN = Duration.ofMillis(250);
+    static final Duration IDLE = Duration.ofSeconds(5);
+
+    /** How long a disturbance keeps the rate high. A cluster that stays down is not probed fast for ever. */
+    static final Duration ALERT = Duration.ofSeconds(15);
+
+    private @Nullable Instant lastSent;
+    private Instant disturbedUntil = Instant.MIN;
+    private Instant retryUntil = Instant.MIN;
+    private boolean isWaiting;
+    private boolean isShown;
+
+    void setShown(boolean shown) {
+        isShown = shown;
+    }
+
+    void disturbed(Instant now) {
+        disturbedUntil = now.plus(ALERT);
+    }
+
+    void sent(Instant now) {
+        lastSent = now;
+        if (!isWaiting) {
+            isWaiting = true;
+            retryUntil = now.plus(ALERT);
+        }
+    }
+
+    void acknowledged() {
+        isWaiting = false;
+    }
+
+    /** The time until the next probe is due; zero or negative if it is. */
+    Duration remaining(Instant now) {
+        if (lastSent == null || now.isBefore(lastSent)) {
+            return Duration.ZERO;
+        }
+        boolean isAlert = now.isBefore(disturbedUntil) || (isWaiting && now.isBefore(retryUntil));
+        return Duration.between(now, lastSent.plus(isAlert ? FAST : isShown ? SHOWN : IDLE));
+    }
+
+    /** Whether the time since the last probe is not that of a running schedule: the computer slept, or its clock was set. */
+    boolean hasSkipped(Instant now) {
+        return lastSent != null && (now.isBefore(lastSent) || now.isAfter(lastSent.plus(IDLE.multipliedBy(2))));
+    }
+}

@@ -1,0 +1,46 @@
+package io.e3fx.app.timeline;
+
+import io.e3fx.app.members.MembersViewModel.Card;
+import io.e3fx.app.members.ProcessState;
+
+/** What a member's lane shows. */
+enum Role {
+    LEADER,
+    FOLLOWER,
+    LEARNER,
+    /** It responds, but this user may not read its role. */
+    UP,
+    NO_LEADER,
+    ISOLATED,
+    /** It does not respond, for an unknown reason. */
+    UNREACHABLE,
+    STOPPED,
+    PAUSED,
+    STARTING,
+    UNSTARTED;
+
+    static Role of(Card card) {
+        return switch (card.member().standing()) {
+            case LEADER -> LEADER;
+            case FOLLOWER -> card.member().isLearner() ? LEARNER : FOLLOWER;
+            case UNTOLD -> UP;
+            case LEADERLESS -> NO_LEADER;
+            case ISOLATED -> ISOLATED;
+            case UNSTARTED -> UNSTARTED;
+            case DOWN -> card.process().map(Role::ofSilent).orElse(UNREACHABLE);
+        };
+    }
+
+    private static Role ofSilent(ProcessState process) {
+        return switch (process) {
+            case STOPPED, FAILED -> STOPPED;
+            case PAUSED -> PAUSED;
+            case STARTING -> STARTING;
+            case RUNNING, STOPPING -> UNREACHABLE;
+        };
+    }
+
+    boolean isHealthy() {
+        return this == LEADER || this == FOLLOWER || this == LEARNER || this == UP;
+    }
+}

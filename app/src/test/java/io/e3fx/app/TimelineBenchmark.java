@@ -1,0 +1,174 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.shell.Settings;
+import io.e3fx.app.timeline.TimelineChart;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterSpec;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import javafx.scene.control.CheckBox;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/**
+ * The app on a local cluster of three members under 200 writes a second, with the timeline shown and hidden in turn; then
+ * idle. {@code -De3fx.bench.seconds} sets the duration of the load, and the idle phases take another quarter of it.
+ */
+@ExtendWith(FxExtension.class)
+class TimelineBenchmark {
+
+    private static final Duration LOAD = Duration.ofSeconds(Integer.getInteger("e3fx.bench.seconds", 1_200));
+    private static final int STEPS = 10;
+    private static final int EVENTS_PER_SECOND = 200;
+    private static final int KEYS = 1_000;
+    private static final int WRITERS = 16;
+
+    @TempDir
+    Path home;
+
+    private Wiring wiring;
+    private Driver driver;
+    private TimelineChart chart;
+
+    @Start
+    void start(Stage stage) throws Exception {
+        LocalCluster.open(
+                        new ClusterHome(home).folder(ClusterHome.DEFAULT_CLUSTER),
+                        ClusterSpec.of(3, FreePorts.next()),
+                        NodeRuntime.find(),
+                        _ -> {})
+                .close();
+        wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
+        wiring.window().show();
+    }
+
+    @AfterEach
+    void end() throws InterruptedException {
+        driver.close();
+    }
+
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void underLoadAndIdle(FxRobot robot) throws Exception {
+        driver = new Driver(robot, wiring);
+        driver.click("#start-local");
+        driver.awaitLive(ApiVersion.V3);
+        driver.open("timeline");
+        chart = robot.lookup("#timeline-chart").query();
+        CheckBox probe = robot.lookup("#timeline-probe").query();
+
+        load();
+
+        driver.open("keys");
+        Thread.sleep(LOAD.dividedBy(20));
+        idle("timeline hidden, probe on (the default)", LOAD.dividedBy(10));
+        robot.interact(probe::fire);
+        idle("timeline hidden, probe off", LOAD.dividedBy(20));
+        robot.interact(probe::fire);
+        driver.open("timeline");
+        idle("timeline shown, probe on", LOAD.dividedBy(20));
+    }
+
+    private void load() throws Exception {
+        System.out.println("second  timeline  events/s  draws  heap after GC, MiB  platform threads");
+        try (V3Client client =
+                new V3Client(driver.workspace().cluster().session().access().endpoints(), ClientOptions.defaults())) {
+            Duration step = LOAD.dividedBy(STEPS);
+            for (int i = 0; i < STEPS; i++) {
+                boolean isShown = i % 2 == 0;
+                driver.open(isShown ? "timeline" : "keys");
+                long drawsBefore = FxExtension.onFx(chart::drawCount);
+                double perSecond = write(client, step);
+                long draws = FxExtension.onFx(chart::drawCount) - drawsBefore;
+                client.maintenance().compact(client.confirm().etcdIndex().orElseThrow() - EVENTS_PER_SECOND);
+                System.out.printf(
+                        "%6d  %-8s  %8.0f  %5d  %18.1f  %16d%n",
+                        step.multipliedBy(i + 1L).toSeconds(),
+                        isShown ? "shown" : "hidden",
+                        perSecond,
+                        draws,
+                        StallMeter.usedBytes() / 1048576.0,
+                        ManagementFactory.getThreadMXBean().getThreadCount());
+                assertThat(isShown || draws == 0)
+                        .as("a hidden timeline draws nothing")
+                        .isTrue();
+            }
+        }
+    }
+
+    /** Returns the rate that was reached. */
+    private static double write(V3Client client, Duration duration) throws Exception {
+        long startNanos = System.nanoTime();
+        long endNanos = startNanos + duration.toNanos();
+        AtomicInteger next = new AtomicInteger();
+        AtomicInteger written = new AtomicInteger();
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<Boolean> writer = () -> {
+                while (true) {
+                    int number = next.getAndIncrement();
+                    long dueNanos = startNanos + number * 1_000_000_000L / EVENTS_PER_SECOND;
+                    if (dueNanos - endNanos >= 0 || System.nanoTime() - endNanos >= 0) {
+                        return true;
+                    }
+                    TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
+                    client.write(
+                            new Write.Set(Key.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
+                    written.incrementAndGet();
+                }
+            };
+            for (Future<Boolean> done : writers.invokeAll(Collections.nCopies(WRITERS, writer))) {
+                var _ = done.get();
+            }
+        }
+        return written.get() * 1e9 / (System.nanoTime() - startNanos);
+    }
+
+    private void idle(String what, Duration duration) throws InterruptedException {
+        List<ProcessHandle> members = ProcessHandle.current().descendants().toList();
+        long appBefore = cpuNanos(List.of(ProcessHandle.current()));
+        long membersBefore = cpuNanos(members);
+        long drawsBefore = FxExtension.onFx(chart::drawCount);
+        Thread.sleep(duration);
+        System.out.printf(
+                "idle, %s: app %.1f %% of a CPU, each member %.1f %%, %d draws%n",
+                what,
+                100.0 * (cpuNanos(List.of(ProcessHandle.current())) - appBefore) / duration.toNanos(),
+                100.0 * (cpuNanos(members) - membersBefore) / duration.toNanos() / 3,
+                FxExtension.onFx(chart::drawCount) - drawsBefore);
+    }
+
+    private static long cpuNanos(List<ProcessHandle> processes) {
+        return processes.stream()
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
+}

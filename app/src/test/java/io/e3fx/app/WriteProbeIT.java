@@ -1,0 +1,148 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.LoggedRequest;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.MemberStats;
+import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.AlarmRequest;
+import io.e3fx.messages.AlarmType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** The write probe goes through the Raft log and changes nothing, on real etcd and on our member. */
+class WriteProbeIT {
+
+    private static final int PROBES = 5;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void onOurMember() throws Exception {
+        try (OneMember member = OneMember.ofOurs(folder)) {
+            check(member.awaitServing());
+        }
+    }
+
+    @Test
+    void onRealEtcd() throws Exception {
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed");
+        try (OneMember member = OneMember.ofEtcd(folder)) {
+            check(member.awaitServing());
+        }
+    }
+
+    private static void check(OneMember member) throws Exception {
+        List<Endpoint> endpoints = Endpoint.parseList(member.url());
+        ClusterAccess anonymous = ClusterAccess.of(endpoints).with(ApiVersion.V3);
+        try (V3Client root =
+                new V3Client(endpoints, ClientOptions.defaults().withCredentials(new Credentials("root", "pw")))) {
+            assertCommits(anonymous, root);
+            assertCommits(anonymous.with(ApiVersion.V2), root);
+
+            long before = root.stats().raftIndex().orElseThrow();
+            assertThat(probe(anonymous.with(WriteCaution.READ_ONLY)))
+                    .allMatch(result -> result instanceof Result.Failed<Duration>(Problem.Refused(EtcdError error))
+                            && error.is(ErrorCode.READ_ONLY));
+            assertThat(root.stats().raftIndex()).hasValue(before);
+
+            for (String command : List.of(
+                    "user add root:pw",
+                    "role add root",
+                    "user grant-role root root",
+                    "user add ann:pw",
+                    "role add reader",
+                    "role grant-permission reader --prefix read /app/",
+                    "user grant-role ann reader",
+                    "auth enable")) {
+                var _ = Etcdctl.run(List.of(("--endpoints=" + member.url() + " " + command).split(" ")));
+            }
+        }
+        try (V3Client root =
+                new V3Client(endpoints, ClientOptions.defaults().withCredentials(new Credentials("root", "pw")))) {
+            ClusterAccess reader = new ClusterAccess(
+                            endpoints, Optional.of(new Credentials("ann", "pw")), Optional.empty(), AddressMap.NONE)
+                    .with(ApiVersion.V3);
+            assertCommits(reader, root);
+
+            var _ = root.calls()
+                    .ask(
+                            V3Method.ALARM,
+                            AlarmRequest.newBuilder()
+                                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                    .setAlarm(AlarmType.NOSPACE)
+                                    .setMemberID(Long.parseUnsignedLong(
+                                            root.stats().value().id(), 16))
+                                    .build());
+            assertThat(root.maintenance().status(endpoints.getFirst()).alarms()).hasSize(1);
+            assertCommits(reader, root);
+        }
+    }
+
+    private static void assertCommits(ClusterAccess access, V3Client root) throws Exception {
+        Reply<MemberStats> before = root.stats();
+        assertThat(probe(access)).allMatch(Result.Done.class::isInstance);
+        Reply<MemberStats> after = root.stats();
+
+        assertThat(after.raftIndex().orElseThrow())
+                .isGreaterThanOrEqualTo(before.raftIndex().orElseThrow() + PROBES);
+        assertThat(after.etcdIndex()).isEqualTo(before.etcdIndex());
+    }
+
+    private static List<Result<Duration>> probe(ClusterAccess access) throws Exception {
+        List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
+        List<Result<Duration>> results = new ArrayList<>();
+        try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add, InstantSource.system())) {
+            session.start();
+            WaitForAsyncUtils.waitFor(
+                    60, TimeUnit.SECONDS, () -> session.clusterId().isPresent());
+            for (int i = 0; i < PROBES; i++) {
+                results.add(sendUntilReached(session));
+            }
+        }
+        assertThat(logged)
+                .noneMatch(request -> request.request().path().endsWith("/txn")
+                        && !request.request().isRead());
+        return results;
+    }
+
+    /** The probe's timeouts are too short for a loaded machine. */
+    private static Result<Duration> sendUntilReached(Session session) throws InterruptedException {
+        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        while (true) {
+            Result<Duration> result = session.writeProbe()
+                    .orElseThrow()
+                    .send(session.access().endpoints().getFirst());
+            if (!(result instanceof Result.Failed<Duration>(Problem problem))
+                    || problem instanceof Problem.Refused
+                    || System.nanoTime() - deadline > 0) {
+                return result;
+            }
+        }
+    }
+}

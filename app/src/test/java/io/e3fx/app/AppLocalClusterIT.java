@@ -128,7 +128,7 @@ class AppLocalClusterIT {
 
         driver.click("#stop-all");
         driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
-        driver.robot().clickOn("Start it again");
+        driver.robot().clickOn("Start cluster");
         driver.await(
                 "it is back with its data",
                 START,
@@ -171,7 +171,7 @@ class AppLocalClusterIT {
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(
                 "its reason and its log",
-                () -> driver.showsPartly("etcd2 ended by itself: ")
+                () -> driver.showsPartly("etcd2 exited unexpectedly: ")
                         && driver.showsPartly(data.resolve("etcd2.log").toString()));
 
         driver.click("#wipe-etcd2");
@@ -191,7 +191,7 @@ class AppLocalClusterIT {
             driver.await("live", START, () -> driver.shows("Live"));
         }
         driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
-        driver.robot().clickOn("Start it again");
+        driver.robot().clickOn("Start cluster");
         driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
     }
 }

@@ -30,7 +30,7 @@ class BrowserIT {
             Browser browser = new Browser();
             browser.init();
             robot.interact(() -> browser.start(new Stage()));
-            String notice = "The settings could not be read";
+            String notice = "Could not read the settings";
             WaitForAsyncUtils.waitFor(
                     10,
                     java.util.concurrent.TimeUnit.SECONDS,

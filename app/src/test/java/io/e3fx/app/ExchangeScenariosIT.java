@@ -77,7 +77,7 @@ class ExchangeScenariosIT {
         driver.await("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.await("what it does", () -> driver.shows("1 new, 2 changed, 1 the same."));
+        driver.await("what it does", () -> driver.shows("1 new, 2 changed, 1 identical."));
         driver.await("how much", () -> driver.shows("Change 3 keys"));
         assertThat(driver.shows("it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -141,8 +141,8 @@ class ExchangeScenariosIT {
                     .setText("/copy");
         });
         driver.click("#dialog-action");
-        driver.await("only one differs", () -> driver.shows("1 only here, 2 the same."));
-        assertThat(driver.shows("Change nothing")).isTrue();
+        driver.await("only one differs", () -> driver.shows("1 only here, 2 identical."));
+        assertThat(driver.shows("No changes")).isTrue();
         driver.click("#differences-all");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
@@ -163,7 +163,7 @@ class ExchangeScenariosIT {
             driver.reveal("/app");
             driver.await("it is chosen", () -> driver.isInTree("/app/a"));
             run(AppCommand.COPY_TO_CLUSTER);
-            driver.await("the plan there", () -> driver.showsPartly("Copy one key"));
+            driver.await("the plan there", () -> driver.showsPartly("Copy 1 key"));
             driver.click("#dialog-action");
             driver.await(
                     "it is there",

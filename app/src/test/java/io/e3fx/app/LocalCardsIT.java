@@ -69,7 +69,7 @@ class LocalCardsIT {
         driver.click("#dialog-action");
         driver.await("it has joined", START, () -> driver.count(".member-chip.follower") == 1);
         wipe("etcd2");
-        choose("etcd2", "Show its log");
+        choose("etcd2", "Show log");
         driver.await("its log", () -> log().contains("etcd2"));
         int before = log().length();
         choose("etcd2", "Kill");

@@ -108,13 +108,13 @@ class LocalFaultsIT {
             for (int i = 0; i < 20; i++) {
                 driver.put(key, "theirs");
             }
-            driver.await("told", START, () -> driver.showsPartly("Another cluster answers"));
+            driver.await("told", START, () -> driver.showsPartly("A different cluster is responding"));
             driver.click("#save");
             driver.await("refused", START, () -> driver.shows("Not saved"));
             assertThat(driver.shows("Live")).isFalse();
             assertThat(driver.get(key)).contains("\"value\":\"theirs\"");
 
-            driver.robot().clickOn("Start it again");
+            driver.robot().clickOn("Start cluster");
             driver.await("ours, elsewhere", START, () -> driver.shows("Live"));
             assertThat(tabs()).containsOnlyOnce("Local cluster");
             driver.reveal("/k");

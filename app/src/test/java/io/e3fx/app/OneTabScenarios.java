@@ -154,10 +154,10 @@ abstract class OneTabScenarios extends V3Window {
         });
         driver.click("#write-recursive");
         driver.click("Send");
-        driver.await("the preview", () -> driver.shows("Delete one key"));
+        driver.await("the preview", () -> driver.shows("Delete 1 key"));
 
         put("/d/later", "2");
-        driver.click("Delete one key");
+        driver.click("Delete 1 key");
 
         driver.await("the report", () -> driver.showsPartly("1 of 2 done") || driver.showsToast("1 of 2 done"));
         driver.reveal("/d/later");

@@ -54,11 +54,11 @@ class OurV3ScenariosIT extends V3Scenarios {
         driver.await("the directory", () -> driver.shows("/d"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
         driver.await("its end", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
-        driver.await("since when", () -> driver.showsPartly("the v2 API does not tell"));
+        driver.await("since when", () -> driver.showsPartly("The v2 API does not provide earlier events"));
         driver.click("#events-watch");
         Driver.curl("-XDELETE", keys + "/d?recursive=true");
         driver.await("the directory's end", () -> events().getFirst().equals("DELETED /d"));
-        driver.await("it is told", () -> driver.showsPartly("Someone else has deleted /d"));
+        driver.await("it is told", () -> driver.showsPartly("Another client deleted /d"));
     }
 
     private boolean isTimed(String key) {

@@ -82,7 +82,7 @@ class RealEtcdIT {
         put("/outside/a", "3");
         driver.await("the new value", () -> value().equals("3"));
         driver.delete(etcd.url() + "/v2/keys/outside?recursive=true");
-        driver.await("it is said to be gone", () -> driver.shows("Not there any more"));
+        driver.await("it is said to be gone", () -> driver.shows("No longer exists"));
         driver.open("overview");
         driver.await("its address", () -> driver.showsPartly(etcd.url()));
         assertThat(driver.count("#start-real"))
@@ -127,9 +127,9 @@ class RealEtcdIT {
         driver.click("#edit");
         driver.robot().push(KeyCode.SHORTCUT, KeyCode.A).write("mine");
         put("/race", "theirs");
-        driver.await("the banner", () -> driver.showsPartly("Changed by someone else"));
+        driver.await("the banner", () -> driver.showsPartly("Modified by another client"));
         driver.click("#save");
-        driver.await("the conflict", () -> driver.showsPartly("someone else was faster"));
+        driver.await("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(driver.get(etcd.url() + "/v2/keys/race")).contains("\"value\":\"theirs\"");
         driver.robot().clickOn("Keep mine");
         driver.click("#save");

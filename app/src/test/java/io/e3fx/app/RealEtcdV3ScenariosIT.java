@@ -53,7 +53,7 @@ class RealEtcdV3ScenariosIT extends V3Scenarios {
 
         member.restore(snapshot);
 
-        driver.await("the notice", Scenarios.START, () -> driver.showsPartly("went back from revision 4 to 2"));
+        driver.await("the notice", Scenarios.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
         driver.await("reloaded", Scenarios.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
         // It gets revision 3, as the save before the restore did.
@@ -66,7 +66,7 @@ class RealEtcdV3ScenariosIT extends V3Scenarios {
                         .nextUndo()))
                 .isEmpty();
         driver.reveal("/k");
-        driver.await("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is untouched"));
+        driver.await("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is unchanged"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.SAVE));
         driver.await("the conflict", () -> driver.showsPartly("Not saved"));
         assertThat(etcdctl("get", "/k")).contains("theirs");

@@ -121,7 +121,7 @@ abstract class Scenarios {
         driver.await("a key beside it", () -> driver.shows("second"));
         Driver.curl("-XDELETE", keys + "/app?recursive=true");
         driver.await("the directory is gone", () -> !shownInTree("app"));
-        driver.await("so is the key", () -> driver.shows("Not there any more"));
+        driver.await("so is the key", () -> driver.shows("No longer exists"));
     }
 
     @Test
@@ -234,13 +234,13 @@ abstract class Scenarios {
 
             driver.robot().interact(() -> first.run(AppCommand.SAVE));
             driver.await("the first is saved", () -> driver.get(key).contains("by the first"));
-            driver.await("the second is told", () -> driver.showsPartly("Changed by someone else"));
+            driver.await("the second is told", () -> driver.showsPartly("Modified by another client"));
             driver.press(KeyCode.SHORTCUT, KeyCode.S);
-            driver.await("it is refused", () -> driver.showsPartly("someone else was faster"));
+            driver.await("it is refused", () -> driver.showsPartly("Not saved: modified by another client"));
             assertThat(driver.get(key)).contains("by the first").doesNotContain("by the second");
 
             driver.click("#merge");
-            driver.await("one conflict", () -> driver.shows("Conflict 1 of 1, 1 open"));
+            driver.await("one conflict", () -> driver.shows("Conflict 1 of 1, 1 unresolved"));
             driver.click("#answer-BOTH");
             driver.click("#use-merged");
             driver.press(KeyCode.SHORTCUT, KeyCode.S);

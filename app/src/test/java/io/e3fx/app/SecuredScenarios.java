@@ -258,7 +258,7 @@ abstract class SecuredScenarios {
                 .clickOn((Node node) ->
                         node instanceof CheckBox role && role.getText().equals("team"));
         driver.click("#dialog-action");
-        driver.await("the mistake is said", () -> driver.showsPartly("passwords differ"));
+        driver.await("the mistake is said", () -> driver.showsPartly("passwords do not match"));
         enter("#accounts-again", "s3cret");
         driver.click("#dialog-action");
         driver.await("the user", () -> driver.shows("ann"));
@@ -268,7 +268,7 @@ abstract class SecuredScenarios {
         driver.type("r00t");
         enter("#accounts-again", "r00t");
         driver.click("#dialog-action");
-        driver.await("signed in anew", () -> driver.showsPartly("you are signed in as root"));
+        driver.await("signed in anew", () -> driver.showsPartly("You are signed in as root"));
         driver.await("live again", Scenarios.START, () -> driver.shows("Live"));
         driver.await("all keys", () -> driver.isInTree("/other"));
 
@@ -277,7 +277,7 @@ abstract class SecuredScenarios {
         driver.await("the dialog", () -> driver.hasFocus("#accounts-password"));
         driver.type("s3cre");
         driver.click("#dialog-action");
-        driver.await("no tab is opened", () -> driver.showsPartly("the password is wrong"));
+        driver.await("no tab is opened", () -> driver.showsPartly("Check the user name, the password"));
         enter("#accounts-password", "s3cret");
         driver.click("#dialog-action");
         driver.await(
@@ -296,7 +296,7 @@ abstract class SecuredScenarios {
         edit("bye");
         driver.await("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AccountsTool.OPEN));
-        driver.await("why not", () -> driver.showsPartly("Only users with the role root"));
+        driver.await("why not", () -> driver.showsPartly("requires the root role"));
         assertThat(driver.isUsable("#accounts-ADD_USER")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }

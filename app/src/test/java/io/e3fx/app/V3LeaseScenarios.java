@@ -102,12 +102,12 @@ abstract class V3LeaseScenarios extends V3Window {
         put("/session/one", "1");
         connect();
         driver.reveal("/session/one");
-        driver.await("no lease yet", () -> timeLeft().equals("Permanent"));
+        driver.await("no lease yet", () -> timeLeft().equals("No expiry"));
         putOn("7", "/session/one");
         driver.await("in the details", () -> timeLeft().startsWith("2") && driver.isUsable("#ttl-more-60"));
         driver.await("in the tree", () -> driver.count(".ttl") > 0);
         put("/session/one", "2");
-        driver.await("detached", () -> timeLeft().equals("Permanent") && driver.count(".ttl") == 0);
+        driver.await("detached", () -> timeLeft().equals("No expiry") && driver.count(".ttl") == 0);
     }
 
     /** There are {@code /session/900} and {@code /session/300}, which end after so many seconds. */
@@ -122,7 +122,7 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.click("#search-keep");
         confirm.run();
         driver.await("it has no end any more", () -> ending().equals(List.of("/session/900")));
-        driver.await("nor in the details", () -> timeLeft().equals("Permanent"));
+        driver.await("nor in the details", () -> timeLeft().equals("No expiry"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();
     }
 
@@ -153,7 +153,7 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.open("leases");
         assertThat(leaseKeys()).as("on its lease all the while").containsExactly("/session/one");
         driver.click("#leases-revoke");
-        driver.await("the question", () -> driver.showsPartly("Revoke and delete one key"));
+        driver.await("the question", () -> driver.showsPartly("Revoke and delete 1 key"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         putOn(id, "/session/two");
         driver.click("#dialog-action");

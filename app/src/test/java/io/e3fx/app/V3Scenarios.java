@@ -49,9 +49,9 @@ abstract class V3Scenarios extends V3Window {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("mine");
         put("/app/greeting", "theirs");
-        driver.await("the banner", () -> driver.showsPartly("Changed by someone else"));
+        driver.await("the banner", () -> driver.showsPartly("Modified by another client"));
         driver.click("#save");
-        driver.await("the conflict", () -> driver.showsPartly("someone else was faster"));
+        driver.await("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(get("/app/greeting")).isEqualTo("theirs");
         driver.robot().clickOn("Keep mine");
         driver.click("#save");
@@ -181,7 +181,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("the question", () -> driver.hasFocus("#maintenance-typed"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.ENTER);
-        driver.await("done", () -> driver.showsPartly("compacted up to revision 3"));
+        driver.await("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
         assertThat(ask("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
                 .contains("compacted");
         driver.click("#maintenance-DEFRAGMENT");
@@ -216,7 +216,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("the directory", () -> driver.isInTree("/app/greeting"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
         driver.await("history", () -> events().equals(List.of("CHANGED /app/greeting")));
-        driver.await("its begin", () -> driver.showsPartly("Compacted up to revision 2:"));
+        driver.await("its begin", () -> driver.showsPartly("Compacted up to revision 2. Values"));
 
         put("/app/in/new", "live");
         put("/else", "2");
@@ -255,7 +255,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("another tab", () -> !driver.hasWorkspace());
         put("/app/greeting", "theirs");
         driver.await("the notice", () -> driver.showsPartly("/app/greeting to \u201ctheirs\u201d"));
-        assertThat(driver.showsPartly("more change"))
+        assertThat(driver.showsPartly("earlier change"))
                 .as("one's own is not told")
                 .isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -305,7 +305,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("the directory", () -> driver.workspace().keys().isDirectory(Key.of("/h")));
         assertThat(driver.count("#save")).isOne();
         put("/h", "theirs");
-        driver.await("the banner", () -> driver.showsPartly("Changed by someone else"));
+        driver.await("the banner", () -> driver.showsPartly("Modified by another client"));
         driver.robot().clickOn("Keep mine");
         driver.click("#save");
         driver.await("the save", () -> get("/h").equals("mine"));

@@ -32,11 +32,11 @@ final class Json implements FormatRules {
                     return new FormatCheck.Invalid(
                             in.currentTokenLocation().getLineNr(),
                             in.currentTokenLocation().getColumnNr(),
-                            "A second value after the first one");
+                            "Unexpected content after the top-level value");
                 }
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
             }
-            return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "There is no value");
+            return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "Expected a value");
         } catch (JacksonException failure) {
             int line = failure.getLocation() == null ? 1 : failure.getLocation().getLineNr();
             int column =

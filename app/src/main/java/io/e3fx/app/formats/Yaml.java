@@ -94,9 +94,7 @@ final class Yaml implements FormatRules {
                     ? Optional.empty()
                     : event.getStartMark()
                             .map(mark -> new FormatCheck.Invalid(
-                                    mark.getLine() + 1,
-                                    mark.getColumn() + 1,
-                                    "There is no anchor of the name " + name));
+                                    mark.getLine() + 1, mark.getColumn() + 1, "Undefined anchor: " + name));
         }
         if (event instanceof NodeEvent node) {
             node.getAnchor().ifPresent(anchor -> anchors.add(String.valueOf(anchor)));

@@ -59,7 +59,7 @@ public record ClusterAccess(
         endpoints = List.copyOf(endpoints);
         cautions = Set.copyOf(cautions);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("a connection needs an address");
+            throw new IllegalArgumentException("a connection requires an address");
         }
     }
 

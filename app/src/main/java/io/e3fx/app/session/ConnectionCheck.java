@@ -307,7 +307,7 @@ public final class ConnectionCheck {
 
     private void begin() throws InterruptedException {
         if (Thread.interrupted()) {
-            throw new InterruptedException("the check was given up");
+            throw new InterruptedException("the check was cancelled");
         }
         beganNanos = System.nanoTime();
     }

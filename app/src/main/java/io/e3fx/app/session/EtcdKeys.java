@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /** The keys of one cluster through its client. Thread-safe. */
 final class EtcdKeys implements KeyAccess {
 
-    private static final String INTERRUPTED = "the window closed the connection";
+    private static final String INTERRUPTED = "the connection was closed by the app";
 
     private final ClusterClient client;
     private final ClusterAccess access;

@@ -38,7 +38,7 @@ public sealed interface Problem {
     record RolledBack(Rollback rollback) implements Problem {
         @Override
         public String details() {
-            return "the index went back from " + rollback.fromIndex() + " to " + rollback.toIndex();
+            return "the index was rolled back from " + rollback.fromIndex() + " to " + rollback.toIndex();
         }
     }
 

@@ -153,7 +153,7 @@ final class TlsProbe {
                     }
                     return certificate;
                 }
-                throw new SSLException("the certificate is of an unknown kind");
+                throw new SSLException("unsupported certificate type");
             }
         }
     }

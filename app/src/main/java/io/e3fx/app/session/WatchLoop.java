@@ -229,7 +229,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
                     setCaughtUp(null);
                 }
             }
-            return reasonToLeave.orElseGet(() -> new Problem.Unreachable(endpoint + ": the watch was ended"));
+            return reasonToLeave.orElseGet(() -> new Problem.Unreachable(endpoint + ": the watch was closed"));
         }
     }
 

@@ -85,7 +85,8 @@ class AccountsViewTest {
                 .user("root")
                 .orElseThrow()));
         assertThat(robot.lookup("#accounts-REMOVE_USER").query().isDisabled()).isTrue();
-        assertThat(robot.lookup("#accounts-remark").queryLabeled().getText()).contains("The user root stays");
+        assertThat(robot.lookup("#accounts-remark").queryLabeled().getText())
+                .contains("The root user cannot be deleted");
         robot.interact(() -> model.setReadOnly(true));
         assertThat(robot.lookup("#accounts-ADD_USER").query().isDisabled()).isTrue();
         assertThat(robot.lookup("#accounts-remark").queryLabeled().getText()).contains("read-only");

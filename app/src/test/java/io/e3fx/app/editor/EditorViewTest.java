@@ -85,10 +85,10 @@ class EditorViewTest implements EditorActions {
         theyWrite(robot, "1 theirs\nb\nC\nd\n2 theirs\n");
         robot.clickOn("Merge\u2026");
         assertThat(robot.lookup("#use-merged").queryButton().isDisabled()).isTrue();
-        assertThat(shown(robot)).contains("Conflict 1 of 2, 2 open");
+        assertThat(shown(robot)).contains("Conflict 1 of 2, 2 unresolved");
         robot.clickOn("#answer-BOTH");
         robot.clickOn("#answer-THEIRS");
-        assertThat(shown(robot)).contains("all settled");
+        assertThat(shown(robot)).contains("all resolved");
         robot.clickOn("#use-merged");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("1 mine\n1 theirs\nb\nC\nd\n2 theirs\n"));
         robot.clickOn("#save");
@@ -101,7 +101,7 @@ class EditorViewTest implements EditorActions {
         theyWrite(robot, "theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#merge-result");
         robot.push(KeyCode.SHORTCUT, KeyCode.A).write("by hand");
-        assertThat(shown(robot)).contains("all settled");
+        assertThat(shown(robot)).contains("all resolved");
         robot.clickOn("#use-merged");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("by hand"));
     }
@@ -122,7 +122,7 @@ class EditorViewTest implements EditorActions {
         keys.takeWrites();
         robot.clickOn("#save");
         assertThat(keys.takeWrites()).isEmpty();
-        assertThat(shown(robot)).contains("Already so");
+        assertThat(shown(robot)).contains("Already up to date");
     }
 
     @Test
@@ -177,9 +177,9 @@ class EditorViewTest implements EditorActions {
         own.note(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
         assertThat(shown(robot))
-                .contains("Changed by you, index 2", "Take the new value")
-                .contains("You have set it to \u201cblue\u201d with a request. Your draft, which began with"
-                        + " \u201cgreen\u201d, is untouched.");
+                .contains("Modified by you at index 2", "Use new value")
+                .contains("You set it to \u201cblue\u201d with a request. Your draft, based on"
+                        + " \u201cgreen\u201d, is unchanged.");
     }
 
     @Test
@@ -187,17 +187,17 @@ class EditorViewTest implements EditorActions {
         edit(robot, "green", "red");
         Event event = keys.put("/k", "blue");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
-        assertThat(shown(robot)).contains("Changed by someone else, index 2");
-        robot.interact(() -> own.note(event, "by undoing"));
-        assertThat(shown(robot)).contains("Changed by you, index 2");
+        assertThat(shown(robot)).contains("Modified by another client at index 2");
+        robot.interact(() -> own.note(event, "with Undo"));
+        assertThat(shown(robot)).contains("Modified by you at index 2");
     }
 
     @Test
     void aSaveThatOnesOwnChangeHasOvertakenBlamesNobodyElse(FxRobot robot) {
         edit(robot, "green", "red");
-        own.note(keys.put("/k", "blue"), "with files");
+        own.note(keys.put("/k", "blue"), "in an import");
         robot.clickOn("#save");
-        assertThat(shown(robot)).contains("Not saved: you have changed it meanwhile, index 2");
+        assertThat(shown(robot)).contains("Not saved: modified by you at index 2");
     }
 
     @Test
@@ -209,11 +209,11 @@ class EditorViewTest implements EditorActions {
             model.type(Bytes.of("red"));
         });
         Event removal = keys.remove("/d");
-        own.note(removal, "together with others");
+        own.note(removal, "in a bulk delete");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal))));
         assertThat(shown(robot))
                 .contains("Deleted by you")
-                .contains("You have deleted it together with others. Your draft is untouched.");
+                .contains("You deleted it in a bulk delete. Your draft is unchanged.");
     }
 
     @Test
@@ -221,7 +221,7 @@ class EditorViewTest implements EditorActions {
         edit(robot, "green", "red");
         Event end = keys.expire("/k");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(end))));
-        assertThat(shown(robot)).contains("Expired: its time to live has ended");
+        assertThat(shown(robot)).contains("The key has expired");
     }
 
     private void edit(FxRobot robot, String base, String draft) {

@@ -94,7 +94,7 @@ class ColumnHeaderTest {
         assertThat(width(Column.TTL)).isCloseTo(before + 10, within(1.5));
         robot.push(KeyCode.ENTER);
         assertThat(width(Column.TTL)).isEqualTo(ColumnWidths.LEAST);
-        assertThat(grip.getAccessibleText()).isEqualTo("Width of the column TTL");
+        assertThat(grip.getAccessibleText()).isEqualTo("Width of the TTL column");
         assertThat(grip.queryAccessibleAttribute(AccessibleAttribute.VALUE)).isEqualTo(ColumnWidths.LEAST);
     }
 

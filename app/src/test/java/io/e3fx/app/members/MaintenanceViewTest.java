@@ -55,13 +55,13 @@ class MaintenanceViewTest {
     void anAlarmIsToldWithWhatToDoAndIsDisarmed(FxRobot robot) {
         members.alarms = List.of(new Alarm("2", Alarm.Kind.NOSPACE));
         show(robot);
-        assertThat(shows(robot, "the cluster takes no writes (etcd2)")).isTrue();
+        assertThat(shows(robot, "the cluster is rejecting writes (etcd2)")).isTrue();
         assertThat(shows(robot, "compact the history, defragment the members")).isTrue();
         robot.clickOn("#maintenance-DISARM");
         assertThat(asked).containsExactly(Action.DISARM);
         robot.interact(model::disarm);
         assertThat(members.done).containsExactly("disarm NOSPACE");
-        assertThat(shows(robot, "The alarms are disarmed")).isTrue();
+        assertThat(shows(robot, "Alarms disarmed")).isTrue();
     }
 
     @Test
@@ -80,7 +80,7 @@ class MaintenanceViewTest {
     void whoMayNotAskReadsASentence(FxRobot robot) {
         members.refuses = true;
         show(robot);
-        assertThat(shows(robot, "users with the role root alone")).isTrue();
+        assertThat(shows(robot, "require the root role")).isTrue();
         assertThat(isUsable(robot, Action.COMPACT)).isFalse();
     }
 

@@ -27,7 +27,7 @@ class EtcdKeysTest {
                 .isInstanceOf(ReadResult.Missing.class);
         assertThat(sentence(
                         read("/a\uFFFD", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\uFFFD\"}")))
-                .startsWith("/a\uFFFD can not be asked for");
+                .startsWith("Cannot access /a\uFFFD");
     }
 
     @Test

@@ -121,7 +121,7 @@ class MainWindowTest {
                         .queryAll()
                         .size()
                 == 2);
-        await(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1;"))
+        await(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1,"))
                         .queryAll()
                         .size()
                 == 1);

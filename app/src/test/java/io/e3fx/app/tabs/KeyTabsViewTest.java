@@ -74,7 +74,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
             model.open(Key.of("/a/one"));
             drafts.set(Set.of(Key.of("/a/one")));
         });
-        assertThat(handle("/a/one").getAccessibleText()).isEqualTo("/a/one, with a draft");
+        assertThat(handle("/a/one").getAccessibleText()).isEqualTo("/a/one, has a draft");
         assertThat(view.lookup(".draft-dot").isVisible()).isTrue();
         robot.interact(() -> drafts.set(Set.of()));
         assertThat(view.lookup(".draft-dot").isVisible()).isFalse();

@@ -132,7 +132,7 @@ class ValuePaneTest {
     void whatIsLaidOutForReadingIsSaidAndTakenBack(FxRobot robot) {
         show(robot, "{\"a\":1}", false);
         robot.clickOn("#lay-out");
-        assertThat(text(robot, ".problem-sentence")).contains("reading only");
+        assertThat(text(robot, ".problem-sentence")).contains("(read-only)");
         assertThat(pane.valueProperty().get().text()).isEqualTo("{\"a\":1}");
         robot.clickOn("#value-as-is");
         assertThat(isShown(robot, ".problem-bar")).isFalse();

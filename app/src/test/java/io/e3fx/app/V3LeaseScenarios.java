@@ -141,7 +141,7 @@ abstract class V3LeaseScenarios extends V3Window {
                 () -> leases().getSelectionModel().getSelectedItem().name());
         putOn(id, "/session/one");
         driver.await("its key", () -> leaseKeys().equals(List.of("/session/one")));
-        driver.robot().clickOn("/session/one");
+        driver.click("#leases-keys .list-cell:filled");
         driver.await("it is shown in the tree", () -> driver.value().equals("held"));
         driver.click("#edit");
         driver.press(KeyCode.SHORTCUT, KeyCode.A);

@@ -153,8 +153,8 @@ final class AccountDialog extends RequestDialog {
                         about,
                         chosen.line()
                                 .flatMap(AccountSelection.Line::permission)
-                                .map(one ->
-                                        AccountsView.words(one, page.context().texts()))
+                                .map(one -> PermissionTexts.words(
+                                        one, page.context().texts()))
                                 .orElse(""));
             case SIGN_IN ->
                 page.text(page.cluster()

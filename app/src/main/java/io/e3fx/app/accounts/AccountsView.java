@@ -5,14 +5,12 @@ import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.accounts.AccountSelection.Line;
 import io.e3fx.app.accounts.AccountSelection.Obstacle;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.PageHeader;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Permission;
-import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.User;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,18 +21,21 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
 
 /** The users of a cluster with their roles, the roles with what they allow, and what can be done with them. */
 final class AccountsView extends BorderPane implements AutoCloseable {
+
+    private static final double GRANTS_SHARE = 0.3;
 
     private final AccountsViewModel model;
     private final Texts texts;
@@ -43,7 +44,10 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
     private final TableView<User> users = new TableView<>();
     private final TableView<Line> roles = new TableView<>();
-    private final Label state = Nodes.label("", "accounts-state");
+    private final Label state = Nodes.label("", "remark");
+    private final ListView<String> granted = new ListView<>();
+    private final Label grantedTitle = Nodes.label("", "side-title");
+    private final Label noGrants = Nodes.label("", "remark");
     private final Label remark = Nodes.label("", "remark");
     private final Subscriptions subscriptions = new Subscriptions();
     private boolean isShowing;
@@ -64,12 +68,18 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         remark.setWrapText(true);
         buildUsers();
         buildRoles();
+        BorderPane left = half(
+                "accounts.users", users, Action.ADD_USER, Action.SET_PASSWORD, Action.SET_ROLES, Action.REMOVE_USER);
+        left.setBottom(grants());
         SplitPane split = new SplitPane(
-                half(users, Action.ADD_USER, Action.SET_PASSWORD, Action.SET_ROLES, Action.REMOVE_USER),
-                half(roles, Action.ADD_ROLE, Action.ALLOW, Action.FORBID, Action.REMOVE_ROLE));
-        setMinHeight(0);
-        split.setMinHeight(0);
-        setTop(bar(state, Nodes.spacer(), button(Action.ENABLE), button(Action.DISABLE), button(Action.SIGN_IN)));
+                left, half("accounts.roles", roles, Action.ADD_ROLE, Action.ALLOW, Action.FORBID, Action.REMOVE_ROLE));
+        split.setDividerPositions(0.45);
+        setTop(new PageHeader(
+                texts.get("page.access"),
+                state,
+                button(Action.ENABLE),
+                button(Action.DISABLE),
+                button(Action.SIGN_IN)));
         setCenter(split);
         setBottom(remark);
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
@@ -84,22 +94,44 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         model.close();
     }
 
-    private BorderPane half(Node table, Action... actions) {
-        BorderPane half = new BorderPane(table);
-        half.setTop(bar(Stream.of(actions).map(this::button).toArray(Node[]::new)));
+    private BorderPane half(String title, Node table, Action... actions) {
+        FlowPane bar = new FlowPane(Stream.of(actions).map(this::button).toArray(Node[]::new));
+        bar.getStyleClass().add("panel-actions");
+        VBox head = new VBox(Nodes.label(texts.get(title), "section-title"), bar);
+        head.getStyleClass().add("panel-head");
+        BorderPane half = new BorderPane();
+        half.setTop(head);
+        half.setCenter(table);
         half.setMinHeight(0);
         return half;
     }
 
-    private static HBox bar(Node... parts) {
-        HBox bar = new HBox(parts);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-head");
-        return bar;
+    private VBox grants() {
+        granted.setId("accounts-granted");
+        granted.accessibleTextProperty().bind(grantedTitle.textProperty());
+        granted.setPlaceholder(noGrants);
+        VBox box = new VBox(grantedTitle, granted);
+        box.getStyleClass().add("accounts-grants");
+        box.prefHeightProperty().bind(heightProperty().multiply(GRANTS_SHARE));
+        return box;
+    }
+
+    private void showGrants(AccountSelection now) {
+        grantedTitle.setText(now.user()
+                .map(user -> texts.get("accounts.granted.of", user.name()))
+                .orElseGet(() -> texts.get("accounts.granted")));
+        noGrants.setText(texts.get(now.user().isPresent() ? "accounts.granted.none" : "accounts.granted.select"));
+        List<String> lines = now.user()
+                .map(user -> PermissionTexts.of(user, now.accounts().orElse(Accounts.UNKNOWN), texts))
+                .orElse(List.of());
+        if (!lines.equals(granted.getItems())) {
+            granted.getItems().setAll(lines);
+        }
     }
 
     private Button button(Action action) {
-        Button button = Nodes.button(icon(action), texts.get("accounts." + action), () -> ask.accept(action));
+        Button button =
+                Nodes.button(icon(action), texts.get("accounts." + action), () -> ask.accept(action), Styles.SMALL);
         button.setId("accounts-" + action);
         button.setMinWidth(USE_PREF_SIZE);
         buttons.put(action, button);
@@ -133,20 +165,8 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     private void buildRoles() {
         build(roles, "roles");
         roles.getColumns().add(column("role", 120, line -> line.role().name()));
-        roles.getColumns()
-                .add(column(
-                        "access",
-                        130,
-                        line -> line.permission()
-                                .map(one -> texts.get("accounts.may." + one.access()))
-                                .orElse(texts.get("accounts.may.nothing"))));
-        roles.getColumns()
-                .add(column(
-                        "keys",
-                        200,
-                        line -> line.permission()
-                                .map(one -> words(one.keys(), texts))
-                                .orElse("")));
+        roles.getColumns().add(column("access", 140, line -> PermissionTexts.access(line, texts)));
+        roles.getColumns().add(column("keys", 260, line -> PermissionTexts.keys(line, texts)));
         roles.getSelectionModel().selectedItemProperty().subscribe(line -> {
             if (!isShowing && line != null) {
                 model.choose(line);
@@ -172,26 +192,12 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         return column;
     }
 
-    /** What is allowed, in a line. */
-    static String words(Permission permission, Texts texts) {
-        return texts.get("accounts.may." + permission.access()) + ": " + words(permission.keys(), texts);
-    }
-
-    private static String words(Keys keys, Texts texts) {
-        return switch (keys) {
-            case Keys.Key(Bytes name) -> name.toString();
-            case Keys.Prefix(Bytes start) when start.isEmpty() -> texts.get("accounts.keys.all");
-            case Keys.Prefix(Bytes start) -> texts.get("accounts.keys.PREFIX.words", start);
-            case Keys.Range(Bytes first, Bytes end) when end.isEmpty() -> texts.get("accounts.keys.from", first);
-            case Keys.Range(Bytes first, Bytes end) -> texts.get("accounts.keys.RANGE.words", first, end);
-        };
-    }
-
     private void show(AccountSelection now) {
         isShowing = true;
         show(users, now.accounts().map(Accounts::users), now.user());
         show(roles, now.accounts().map(AccountsViewModel::lines), now.line());
         isShowing = false;
+        showGrants(now);
         boolean isOn = now.accounts().filter(Accounts::isOn).isPresent();
         buttons.forEach((action, button) -> {
             button.setDisable(now.obstacle(action).isPresent());

@@ -1,9 +1,9 @@
 package io.e3fx.app.leases;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.PageHeader;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
@@ -18,24 +18,18 @@ import io.e3fx.launcher.client.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import javafx.beans.binding.Bindings;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
 
 /** The leases of a cluster with their time counting down, the keys of the chosen one, and what can be done with it. */
 public final class LeasesView extends BorderPane implements AutoCloseable {
@@ -59,8 +53,12 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final ProblemTexts sentences;
     private final Actions actions;
-    private final TableView<Lease> table = new TableView<>();
+    private final LeaseTable table;
+    private final TextField filter = new TextField();
+    private final Label summary = Nodes.label("", "remark");
+    private final Label selected = Nodes.label("", "section-title");
     private final ListView<Key> keys = new ListView<>();
+    private final Label noKeys = Nodes.label("", "remark");
     private final EmptyState empty = new EmptyState();
     private final TextField time = new TextField();
     private final Label problem = Nodes.label("", "field-problem");
@@ -91,12 +89,14 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         copy.setId("leases-copy");
         revoke = Nodes.button(Icon.DELETE, texts.get("leases.revoke"), () -> chosen().ifPresent(actions::revoke));
         revoke.setId("leases-revoke");
+        table = new LeaseTable(model, texts);
         buildTable();
         buildKeys();
-        SplitPane split = new SplitPane(table, keys);
-        split.setDividerPositions(0.6);
-        List.of(this, split, table, keys).forEach(part -> part.setMinHeight(0));
-        setTop(bar());
+        BorderPane details = details();
+        SplitPane split = new SplitPane(table, details);
+        split.setDividerPositions(0.68);
+        List.of(this, split, table, details).forEach(part -> part.setMinHeight(0));
+        setTop(header());
         setCenter(split);
         setBottom(remark);
         Ticking ticking = new Ticking(TICK, model::tick);
@@ -110,8 +110,9 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         }));
         subscriptions.add(model.listedProperty().subscribe(_ -> show()));
         subscriptions.add(model.problemProperty().subscribe(_ -> show()));
-        subscriptions.add(model.chosenProperty().subscribe(_ -> show()));
-        subscriptions.add(model.keptProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(model.chosenProperty().subscribe(_ -> showSelection()));
+        subscriptions.add(model.keptProperty().subscribe(_ -> show()));
+        subscriptions.add(filter.textProperty().subscribe(this::show));
     }
 
     @Override
@@ -127,7 +128,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         showChosen();
     }
 
-    private HBox bar() {
+    private VBox header() {
         time.setId("leases-time");
         time.setPromptText(texts.get("ttl.prompt"));
         time.setAccessibleText(texts.get("leases.time"));
@@ -140,23 +141,27 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         });
         problem.setId("leases-problem");
         problem.setWrapText(true);
-        HBox bar = new HBox(time, grant, problem, Nodes.spacer(), keep, copy, revoke);
-        List.of(grant, keep, copy, revoke).forEach(button -> button.setMinWidth(USE_PREF_SIZE));
-        time.setMinWidth(USE_PREF_SIZE);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        bar.getStyleClass().add("tool-head");
-        return bar;
+        Nodes.shownWhen(problem, problem.textProperty().isNotEmpty());
+        filter.setId("leases-filter");
+        filter.setPromptText(texts.get("leases.filter"));
+        filter.setAccessibleText(texts.get("leases.filter"));
+        List.of(filter, time, grant).forEach(control -> control.getStyleClass().add(Styles.SMALL));
+        return new VBox(new PageHeader(texts.get("leases.title"), summary, filter, time, grant), problem);
+    }
+
+    private BorderPane details() {
+        FlowPane bar = new FlowPane(keep, copy, revoke);
+        bar.getStyleClass().add("panel-actions");
+        bar.getChildren().forEach(button -> button.getStyleClass().add(Styles.SMALL));
+        VBox head = new VBox(selected, bar);
+        head.getStyleClass().add("panel-head");
+        BorderPane details = new BorderPane();
+        details.setTop(head);
+        details.setCenter(keys);
+        return details;
     }
 
     private void buildTable() {
-        table.setId("leases-table");
-        table.setAccessibleText(texts.get("leases.title"));
-        table.getStyleClass().add(Styles.DENSE);
-        table.getColumns().add(column("id", 190, lease -> constant(lease.name())));
-        table.getColumns().add(column("left", 130, this::timeLeft));
-        table.getColumns().add(column("granted", 110, lease -> constant(Durations.text(lease.granted()))));
-        table.getColumns().add(column("keys", 80, lease -> constant(Texts.number(lease.keyCount()))));
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.setPlaceholder(empty);
         table.getSelectionModel().selectedItemProperty().subscribe(lease -> {
             if (!isShowing && lease != null) {
@@ -165,33 +170,10 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         });
     }
 
-    private TableColumn<Lease, String> column(
-            String name, double width, Function<Lease, ObservableValue<String>> text) {
-        TableColumn<Lease, String> column = new TableColumn<>(texts.get("leases.column." + name));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
-        column.setCellValueFactory(row -> text.apply(row.getValue()));
-        return column;
-    }
-
-    private static ObservableValue<String> constant(String text) {
-        return new ReadOnlyStringWrapper(text);
-    }
-
-    private ObservableValue<String> timeLeft(Lease lease) {
-        return Bindings.createStringBinding(
-                () -> model.keptProperty().get().contains(lease.id())
-                        ? texts.get("leases.kept")
-                        : Durations.text(Duration.between(model.nowProperty().get(), lease.expiration())),
-                model.nowProperty(),
-                model.keptProperty());
-    }
-
     private void buildKeys() {
         keys.setId("leases-keys");
         keys.setAccessibleText(texts.get("leases.keys"));
-        keys.setPlaceholder(Nodes.label(texts.get("leases.keys.none"), "remark"));
+        keys.setPlaceholder(noKeys);
         keys.setCellFactory(_ -> new KeyCell());
         keys.setOnKeyPressed(press -> {
             if (press.getCode() == KeyCode.ENTER) {
@@ -230,10 +212,30 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         }
     }
 
+    /** A lease that was selected elsewhere, or was just granted, must not be hidden by the filter. */
+    private void showSelection() {
+        if (!model.chosenProperty().get().equals(chosen().map(Lease::id))) {
+            filter.clear();
+        }
+        show();
+    }
+
+    private boolean matchesFilter(Lease lease) {
+        String text = filter.getText().strip();
+        return lease.name().contains(text)
+                || lease.keys().stream().anyMatch(key -> key.toString().contains(text));
+    }
+
     private void show() {
         isShowing = true;
+        Optional<List<Lease>> all = model.listedProperty().get().map(ClusterLeases.Listed::leases);
         List<Lease> leases =
-                model.listedProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of());
+                all.orElse(List.of()).stream().filter(this::matchesFilter).toList();
+        summary.setText(all.map(listed -> texts.get(
+                        "leases.summary",
+                        leases.size(),
+                        model.keptProperty().get().size()))
+                .orElse(""));
         if (!leases.equals(table.getItems())) {
             table.getItems().setAll(leases);
         }
@@ -256,6 +258,9 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
 
     private void showChosen() {
         Optional<Lease> lease = chosen();
+        selected.setText(
+                lease.map(one -> texts.get("leases.selected", one.name())).orElseGet(() -> texts.get("leases.keys")));
+        noKeys.setText(texts.get(lease.isPresent() ? "leases.keys.none" : "leases.select"));
         List<Key> names = lease.map(Lease::keys).orElse(List.of());
         if (!names.equals(keys.getItems())) {
             keys.getItems().setAll(names);
@@ -276,7 +281,10 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
                 texts.get(listed.isPresent() ? "leases.none.title" : "leases.title"),
                 why.map(this::sentence)
                         .orElse(texts.get(listed.isPresent() ? "leases.none.sentence" : "tree.loading")));
-        boolean isEmpty = table.getItems().isEmpty();
+        boolean isEmpty = listed.filter(all -> !all.leases().isEmpty()).isEmpty();
+        if (!isEmpty) {
+            empty.say(Icon.FILTER, texts.get("leases.noMatch"), texts.get("leases.noMatch.sentence"));
+        }
         remark.setText(why.filter(_ -> !isEmpty)
                 .map(this::sentence)
                 .orElse(leftOut > 0 ? texts.get("leases.leftOut", leftOut) : ""));

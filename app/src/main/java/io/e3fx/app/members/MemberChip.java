@@ -20,7 +20,8 @@ final class MemberChip extends Button {
         this.member = member;
         setId("member-" + member);
         getStyleClass().add("member-chip");
-        HBox parts = new HBox(icon, Nodes.label(member, "chip-name"), role);
+        Label name = Nodes.label(member, "chip-name");
+        HBox parts = new HBox(icon, name, role);
         parts.getStyleClass().add("chip-parts");
         setGraphic(parts);
         setMinWidth(0);
@@ -28,6 +29,9 @@ final class MemberChip extends Button {
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(accessibleTextProperty());
         setTooltip(whole);
+        // The labels are truncated when many members share the strip.
+        name.setTooltip(whole);
+        role.setTooltip(whole);
     }
 
     String member() {

@@ -55,13 +55,22 @@ class AccountsViewTest {
                 cluster.accounts("root"),
                 new Background(work -> Thread.ofVirtual().start(work), new FxMailbox(Platform::runLater)));
         view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);
-        stage.setScene(new Scene(view, 1100, 320));
+        stage.setScene(new Scene(view, 1100, 600));
         stage.show();
     }
 
     @AfterEach
     void close(FxRobot robot) {
         robot.interact(view::close);
+    }
+
+    @Test
+    void theRootRoleHasFullAccessAndAUserHasThePermissionsOfItsRoles(FxRobot robot) throws Exception {
+        await(robot, "#accounts-roles", "Full access");
+        await(robot, "#accounts-users", "bob");
+        robot.clickOn("bob");
+        assertThat(robot.lookup("#accounts-granted").queryListView().getItems())
+                .containsExactly("Read and write: /app/* (role editors)");
     }
 
     @Test

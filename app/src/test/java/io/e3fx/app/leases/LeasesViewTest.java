@@ -49,6 +49,21 @@ class LeasesViewTest implements LeasesView.Actions {
     }
 
     @Test
+    void theFilterMatchesKeysAndYieldsToALeaseThatIsSelectedElsewhere(FxRobot robot) {
+        robot.interact(() -> {
+            cluster.put(7, Instant.EPOCH.plusSeconds(90), "/locks/job");
+            model.choose(7);
+        });
+        robot.clickOn("#leases-filter").write("locks");
+        assertThat(rows(robot)).isEqualTo(1);
+        robot.write("x");
+        assertThat(robot.lookup("No matching leases").tryQuery()).isPresent();
+        robot.interact(() -> model.choose(0x694d77aa9e38260fL));
+        assertThat(rows(robot)).isEqualTo(2);
+        assertThat(robot.lookup("#leases-keys").queryListView().getItems()).hasSize(2);
+    }
+
+    @Test
     void aLeaseIsChosenAndItsKeysLeadIntoTheTree(FxRobot robot) {
         robot.clickOn("694d77aa9e38260f").clickOn("/b");
         robot.push(KeyCode.UP).push(KeyCode.ENTER);

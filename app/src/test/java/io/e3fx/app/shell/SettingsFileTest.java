@@ -51,6 +51,14 @@ class SettingsFileTest {
     Path folder;
 
     @Test
+    void storedDividersThatWouldCollapseAPaneAreClamped() throws Exception {
+        Files.writeString(folder.resolve("settings.json"), """
+                {"version":1,"treeDivider":-1,"detailsDivider":0.999,"toolsDivider":7}""");
+        Settings.Dividers loaded = new SettingsFile(folder).load().settings().dividers();
+        assertThat(List.of(loaded.tree(), loaded.details(), loaded.tools())).containsExactly(0.05, 0.95, 0.9);
+    }
+
+    @Test
     void tabsAndBookmarksOfFormat1AreReadAndSurviveASave(@TempDir Path recorded) throws Exception {
         Format1Files.copy("", recorded);
         SettingsFile file = new SettingsFile(recorded);

@@ -86,7 +86,9 @@ public final class LayoutCheck {
         if (whole == null || whole.isEmpty() || labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
             return;
         }
-        if (labeled.lookup(".text") instanceof Text drawn
+        // Its graphic may have a text, too.
+        Optional<Node> own = labeled.getChildrenUnmodifiable().stream().filter(Text.class::isInstance).findFirst();
+        if (own.orElseGet(() -> labeled.lookup(".text")) instanceof Text drawn
                 && drawn.isVisible()
                 && !drawn.getText().isEmpty()
                 && !mayBeCut(labeled)

@@ -85,7 +85,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         for (Region part : List.of(table, scrolled, split, this)) {
             part.setMinHeight(0);
         }
-        split.setDividerPositions(0.55);
+        split.setDividerPositions(0.6);
         empty.say(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
@@ -124,7 +124,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         table.getColumns()
                 .add(column(
                         "changes.column.index",
-                        80,
+                        105,
                         entry -> Texts.number(entry.items().getLast().change().modRevision())));
         table.getColumns().add(column("changes.column.state", 110, texts::state));
     }

@@ -80,7 +80,7 @@ public record Settings(
 
         /** What holds before one was moved. */
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.78, 0.67, ColumnWidths.styled());
+            return new Dividers(0.25, 0.76, 0.68, ColumnWidths.styled());
         }
 
         /** With other columns. */

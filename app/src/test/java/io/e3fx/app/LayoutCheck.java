@@ -87,7 +87,9 @@ public final class LayoutCheck {
             return;
         }
         // Its graphic may have a text, too.
-        Optional<Node> own = labeled.getChildrenUnmodifiable().stream().filter(Text.class::isInstance).findFirst();
+        Optional<Node> own = labeled.getChildrenUnmodifiable().stream()
+                .filter(Text.class::isInstance)
+                .findFirst();
         if (own.orElseGet(() -> labeled.lookup(".text")) instanceof Text drawn
                 && drawn.isVisible()
                 && !drawn.getText().isEmpty()

@@ -42,7 +42,8 @@ final class MemberChip extends Button {
         look.style(this);
         icon.show(look.icon());
         role.setText(look.word());
-        Nodes.show(role, !isCompact);
+        // A problem is always spelled out.
+        Nodes.show(role, !isCompact || !look.isHealthy());
         setAccessibleText(texts.get("members.chip", member, look.word()));
     }
 }

@@ -51,6 +51,11 @@ record MemberLook(Icon icon, String word, String styleClass) {
                 .orElseGet(() -> texts.get("role.down"));
     }
 
+    /** Whether the member leads or follows. */
+    boolean isHealthy() {
+        return styleClass.equals("leader") || styleClass.equals("follower");
+    }
+
     /** Gives the node this style class and none of the others. */
     void style(Node node) {
         STYLE_CLASSES.forEach(name -> Nodes.style(node, name, name.equals(styleClass)));

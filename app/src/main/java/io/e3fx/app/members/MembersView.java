@@ -21,7 +21,8 @@ public final class MembersView extends HBox implements AutoCloseable {
     private static final double CHIP_WIDTH = 135;
 
     private static final double COMPACT_CHIP_WIDTH = 80;
-    private static final double FACTS_WIDTH = 460;
+    private static final double FACTS_WIDTH = 360;
+    private static final double LEADER_WIDTH = 100;
 
     private final MembersViewModel model;
     private final Runnable open;
@@ -60,7 +61,10 @@ public final class MembersView extends HBox implements AutoCloseable {
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         double spare = getWidth() - FACTS_WIDTH;
         showChips(cards, spare < cards.size() * CHIP_WIDTH);
-        showFacts(model.clusterProperty().get(), spare < cards.size() * COMPACT_CHIP_WIDTH);
+        ClusterView cluster = model.clusterProperty().get();
+        showFacts(cluster, spare < cards.size() * COMPACT_CHIP_WIDTH);
+        // The leader's chip says the same.
+        Nodes.show(leader, cluster.leader().isEmpty() || spare - LEADER_WIDTH >= cards.size() * CHIP_WIDTH);
     }
 
     /** Focuses the first member. */
@@ -93,8 +97,6 @@ public final class MembersView extends HBox implements AutoCloseable {
     private void showFacts(ClusterView cluster, boolean isCompact) {
         boolean isKnown = !cluster.members().isEmpty();
         leader.setText(leader(cluster));
-        // The leader's chip says the same.
-        Nodes.show(leader, !isCompact || cluster.leader().isEmpty());
         quorum.setText(
                 texts.get("members.quorum", cluster.upCount(), cluster.members().size()));
         Nodes.show(quorum, isKnown);

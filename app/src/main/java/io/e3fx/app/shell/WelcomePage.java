@@ -29,6 +29,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.image.ImageView;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -232,7 +233,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         Button options = Nodes.button(
                 Icon.SETTINGS, texts.get("connect.options"), () -> connecting.ask(address.getText()), "large-button");
         options.setId("connect-options");
-        HBox buttons = new HBox(connect, options);
+        FlowPane buttons = new FlowPane(connect, options);
         buttons.getStyleClass().add("choice-buttons");
         VBox card = new VBox(head, field, hint, problem, space, buttons);
         card.getStyleClass().addAll("choice-card", "connect-card");

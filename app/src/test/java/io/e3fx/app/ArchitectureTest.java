@@ -44,8 +44,9 @@ class ArchitectureTest {
             page: editor formats fx keys session terminal value
             tabs: editor fx keys page session
             members: fx page session
-            local: fx members page session text value
             timeline: fx members page session
+            experiments: fx page
+            local: experiments fx members page session text value
             leases: fx keys page session
             accounts: fx page session
             changes: compare editor formats fx keys page session terminal text value

@@ -6,12 +6,14 @@ import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.experiments.ExperimentsTool;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.WriteResult;
@@ -109,6 +111,7 @@ class Pictures {
         accounts();
         tools();
         menus();
+        experiments();
         home();
         failover();
         troubles();
@@ -259,6 +262,15 @@ class Pictures {
         }
         events();
         fire("#tools-close");
+    }
+
+    private void experiments() throws Exception {
+        run(ExperimentsTool.OPEN);
+        driver.click("#experiment-partition-leader");
+        fire("#experiment-action");
+        driver.await("the outcome", START, () -> says("experiments.healed"));
+        picture("experiments");
+        driver.open(ToolPanes.KEYS);
     }
 
     private void maintenance() throws Exception {

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record ClusterTexts(Texts texts) {
 
     /** Why it cannot do what was asked; rare reasons have the words of the command line. */
-    String sentence(ClusterException failure) {
+    public String sentence(ClusterException failure) {
         return failure.refusal().map(this::sentence).orElseGet(() -> String.valueOf(failure.getMessage()));
     }
 

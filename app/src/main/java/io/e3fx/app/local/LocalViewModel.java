@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.members.InjectedFault;
@@ -46,6 +47,7 @@ public final class LocalViewModel implements AutoCloseable {
 
     private final ClusterControl control;
     private final Background background;
+    private final ExperimentsViewModel experiments;
     private final FxBatch<ClusterEvent> events;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.STOPPED);
     private final ReadOnlyObjectWrapper<StartProgress> progress =
@@ -68,6 +70,7 @@ public final class LocalViewModel implements AutoCloseable {
         this.control = control;
         this.background = background;
         this.faults = new LocalFaults(control::faults, background, InstantSource.system());
+        this.experiments = new ExperimentsViewModel(control.folder(), background);
         this.events = new FxBatch<>(background.mailbox(), this::accept);
         lookForAddresses();
     }
@@ -120,6 +123,11 @@ public final class LocalViewModel implements AutoCloseable {
     /** Where everything of it is kept. */
     public Path folder() {
         return control.folder();
+    }
+
+    /** Its experiments. */
+    public ExperimentsViewModel experiments() {
+        return experiments;
     }
 
     /** Starts the cluster, with three members if it is new; {@code ready} is told when all members serve. */
@@ -210,6 +218,7 @@ public final class LocalViewModel implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        experiments.cancel();
     }
 
     private void seen(boolean nothingRuns) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
@@ -106,6 +107,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     public void close() {
         isClosed = true;
         timeline.close();
+        shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();
         pages.values().forEach(Workspace::close);
     }

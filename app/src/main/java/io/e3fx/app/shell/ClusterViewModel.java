@@ -4,6 +4,7 @@ import io.e3fx.app.changes.ChangesViewModel;
 import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.editor.EditorViewModel;
+import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Subscriptions;
@@ -177,6 +178,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The members' logs; absent where these are somewhere else. */
     public Optional<LogsViewModel> logs() {
         return logs;
+    }
+
+    /** The experiments; absent unless the cluster is local. */
+    public Optional<ExperimentsViewModel> experiments() {
+        return memberActions instanceof LocalMembers here
+                ? Optional.of(here.local().experiments())
+                : Optional.empty();
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.experiments.ExperimentsTool;
 import io.e3fx.app.leases.LeasesTool;
+import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.members.OverviewTool;
@@ -16,6 +18,7 @@ import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.tabs.DraftsTool;
+import io.e3fx.app.timeline.TimelineChart;
 import io.e3fx.app.timeline.TimelineTool;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,14 @@ final class Tools {
                     (page, of) -> new OverviewTool(
                             page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
             Kind.of(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
+            Kind.of(
+                    ExperimentsTool.COMMANDS,
+                    (page, of) -> new ExperimentsTool(
+                            page,
+                            of.experiments(),
+                            new ClusterTexts(page.context().texts())::sentence,
+                            () -> TimelineChart.lanes(
+                                    of.timeline(), page.context().texts()))),
             Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),

@@ -64,21 +64,30 @@ final class Preflight {
     static Baseline baseline(Experiment experiment, ClusterLayout layout) throws InterruptedException {
         List<String> names = layout.members().stream().map(MemberLayout::name).toList();
         try (Probes probes = new Probes(layout, Probes.PATIENT)) {
-            for (int sample = 1; ; sample++) {
-                Map<String, RaftStatus> statuses = new HashMap<>();
-                // Backwards, so that the others are read after the target and have all that it had by then.
-                for (String name : names.reversed()) {
-                    if (probes.write(name)) {
-                        probes.status(name).ifPresent(status -> statuses.put(name, status));
-                    }
-                }
-                Baseline baseline = new Baseline(names, statuses);
-                if (sample == MAX_SAMPLES
-                        || statuses.size() < names.size()
-                        || baseline.obstacle(experiment).isEmpty()) {
-                    return baseline;
-                }
+            Baseline baseline = new Baseline(names, statuses(probes, names));
+            for (int sample = 1; sample < MAX_SAMPLES && isBehind(baseline, experiment); sample++) {
+                // The target first, so that the others have had time to receive all that it had.
+                List<String> order = new ArrayList<>(baseline.others(baseline.target()));
+                order.addFirst(baseline.target());
+                baseline = new Baseline(names, statuses(probes, order));
+            }
+            return baseline;
+        }
+    }
+
+    private static boolean isBehind(Baseline baseline, Experiment experiment) {
+        return baseline.obstacle(experiment)
+                .filter(rejected -> rejected.reason() == Reason.NOT_REPLICATED)
+                .isPresent();
+    }
+
+    private static Map<String, RaftStatus> statuses(Probes probes, List<String> members) throws InterruptedException {
+        Map<String, RaftStatus> statuses = new HashMap<>();
+        for (String member : members) {
+            if (probes.write(member)) {
+                probes.status(member).ifPresent(status -> statuses.put(member, status));
             }
         }
+        return statuses;
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import javafx.scene.Scene;
+import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -48,6 +49,30 @@ class ToolPanesTest {
             robot.interact(() -> page.setTop(null));
             assertThat(height()).isCloseTo(height, within(1.0));
         }
+    }
+
+    /** A workspace that replaces another one, as after enabling authentication, gets a command before its first layout. */
+    @Test
+    void aPaneThatIsOpenedBeforeTheFirstLayoutLeavesTheDividersAboveItAlone(FxRobot robot) {
+        Region details = new StackPane();
+        robot.interact(() -> {
+            Region tree = new StackPane();
+            Region editor = new StackPane();
+            tree.setMinWidth(100);
+            editor.setMinWidth(200);
+            details.setMinWidth(35);
+            SplitPane keys = new SplitPane(tree, editor, details);
+            keys.setDividerPositions(0.25, 0.75);
+            SplitPane.setResizableWithParent(tree, false);
+            SplitPane.setResizableWithParent(details, false);
+            ToolPanes fresh = new ToolPanes(keys, 0.55, Texts.load());
+            fresh.add("test", "Test", Icon.INFO, new StackPane());
+            page.setCenter(fresh);
+            fresh.open("test");
+            page.applyCss();
+            page.layout();
+            assertThat(details.getWidth()).isCloseTo(keys.getWidth() / 4, within(10.0));
+        });
     }
 
     private void showRemark(FxRobot robot, double height) {

@@ -1,6 +1,8 @@
 package io.e3fx.app;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.Workspace;
 import io.e3fx.launcher.client.ApiVersion;
@@ -25,6 +27,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -178,6 +183,29 @@ final class Driver {
             workspace().keys().reveal(path);
             return true;
         });
+    }
+
+    /** All items of the menu bar, including those of submenus. */
+    List<MenuItem> menuItems() {
+        return FxExtension.onFx(() -> robot.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream()
+                .flatMap(Driver::leaves)
+                .toList());
+    }
+
+    private static Stream<MenuItem> leaves(MenuItem item) {
+        return item instanceof Menu menu ? menu.getItems().stream().flatMap(Driver::leaves) : Stream.of(item);
+    }
+
+    MenuItem menuItem(AppCommand command) {
+        return menuItems().stream()
+                .filter(item -> Texts.load().get(command.text()).equals(item.getText()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Selects a command in the menu bar. */
+    void choose(AppCommand command) {
+        robot.interact(menuItem(command)::fire);
     }
 
     FxRobot robot() {

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
@@ -212,8 +211,7 @@ abstract class OneTabScenarios extends V3Window {
     }
 
     final List<String> menuItems() {
-        return FxExtension.onFx(() -> driver.robot().lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream()
-                .flatMap(menu -> menu.getItems().stream())
+        return FxExtension.onFx(() -> driver.menuItems().stream()
                 .filter(MenuItem::isVisible)
                 .map(MenuItem::getText)
                 .toList());

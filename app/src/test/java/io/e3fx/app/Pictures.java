@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TabPane;
@@ -425,6 +426,12 @@ class Pictures {
         });
         driver.robot().interact(menu::hide);
         driver.open("keys");
+        Menu keyMenu = ((MenuBar) node(".menu-bar")).getMenus().get(5);
+        screenshots.take("key-menu", () -> {
+            keyMenu.hide();
+            keyMenu.show();
+        });
+        driver.robot().interact(keyMenu::hide);
         choose(AppCommand.PALETTE);
         picture("palette");
         driver.press(KeyCode.ESCAPE);
@@ -474,14 +481,7 @@ class Pictures {
 
     /** Chooses it in the menu of the window. */
     private void choose(AppCommand command) {
-        driver.robot()
-                .interact(() -> ((MenuBar) node(".menu-bar"))
-                        .getMenus().stream()
-                                .flatMap(menu -> menu.getItems().stream())
-                                .filter(item -> texts.get(command.text()).equals(item.getText()))
-                                .findFirst()
-                                .orElseThrow()
-                                .fire());
+        driver.choose(command);
     }
 
     private void write(Write write) {

@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
@@ -194,5 +196,23 @@ class WindowOnDisplay {
 
     private String read(String key) {
         return driver.get(member.url() + "/v2/keys" + key);
+    }
+
+    /** The size of a new window is negotiated with the display, so one good opening proves little. */
+    @Test
+    void preferencesAlwaysOpenAtTheirFullSize() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            driver.choose(AppCommand.PREFERENCES);
+            driver.await("the dialog", () -> driver.isUsable("#preferences-language"));
+            Frames.await(10);
+            Stage dialog = Screenshots.windows().getLast();
+            driver.await("its full size, opening " + i, () -> {
+                Parent pane = dialog.getScene().getRoot();
+                Scene scene = dialog.getScene();
+                return scene.getWidth() >= 460
+                        && scene.getHeight() >= Math.max(300, pane.prefHeight(scene.getWidth()) - 2);
+            });
+            driver.robot().interact(dialog::close);
+        }
     }
 }

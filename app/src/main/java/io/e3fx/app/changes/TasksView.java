@@ -3,6 +3,7 @@ package io.e3fx.app.changes;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -47,7 +48,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         tasks.setAccessibleText(texts.get("tasks.accessible"));
         tasks.setCellFactory(_ -> new TaskCell());
         tasks.setOnKeyPressed(press -> {
-            if (press.getCode() == KeyCode.DELETE || press.getCode() == KeyCode.ESCAPE) {
+            if (Shortcuts.isDelete(press) || press.getCode() == KeyCode.ESCAPE) {
                 selected().filter(Task::isRunning).ifPresent(task -> model.cancel(task.number()));
             }
         });

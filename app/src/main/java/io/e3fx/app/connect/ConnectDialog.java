@@ -24,13 +24,12 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.stage.Modality;
 import javafx.stage.Window;
 
 /** Asks where a cluster is and, if needed, who asks; checks it step by step, and opens it. */
 public final class ConnectDialog {
 
-    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final Dialog<ButtonType> dialog;
     private final ConnectViewModel model;
     private final Texts texts;
     private final Actions actions;
@@ -69,10 +68,9 @@ public final class ConnectDialog {
         ButtonType connectType = new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
         ButtonType cancelType = new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
         ButtonType saveType = new ButtonType(texts.get("connection.save"), ButtonBar.ButtonData.LEFT);
-        dialog.initOwner(owner);
-        dialog.initModality(Modality.WINDOW_MODAL);
+        dialog = Dialogs.create(owner);
         dialog.setTitle(texts.get("connect.title"));
-        dialog.setResizable(true);
+
         dialog.getDialogPane().getStyleClass().addAll("request-dialog", "connect-dialog");
         dialog.getDialogPane().getButtonTypes().setAll(saveType, connectType, cancelType);
         connect = (Button) dialog.getDialogPane().lookupButton(connectType);

@@ -96,7 +96,12 @@ public record ConnectForm(
 
     /** An address alone. */
     public static ConnectForm of(String addresses) {
-        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), Key.SLASH);
+        return of(addresses, Key.SLASH);
+    }
+
+    /** Only addresses and a separator. */
+    public static ConnectForm of(String addresses, char separator) {
+        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), separator);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyEvent;
@@ -244,5 +245,10 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             default -> empty.say(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
         }
         setCenter(empty);
+    }
+
+    /** Whether the changes of the draft are shown instead of the value. */
+    public ObservableValue<Boolean> comparingProperty() {
+        return pages.pageProperty().map(page -> page instanceof Page.DraftChange);
     }
 }

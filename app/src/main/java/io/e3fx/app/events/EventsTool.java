@@ -30,7 +30,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
 
     /** Tells a person when somebody else changes what is chosen, or does so no more. */
-    public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.PAST);
+    public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK).asToggle();
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, WATCH);
@@ -86,7 +86,10 @@ public final class EventsTool implements EventsView.Actions, Tool {
                     openPane.run();
                     view.focus();
                 })
-                .on(WATCH, () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
+                .toggle(
+                        WATCH,
+                        marked.isMarked(cluster.keys().selectedProperty()),
+                        () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
     }
 
     private void tell(List<SeenEvent> unseen) {

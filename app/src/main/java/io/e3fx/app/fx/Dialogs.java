@@ -4,12 +4,21 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.stage.Modality;
 import javafx.stage.Screen;
 import javafx.stage.Window;
 
@@ -17,6 +26,32 @@ import javafx.stage.Window;
 public final class Dialogs {
 
     private Dialogs() {}
+
+    /** A modal dialog. All are resizable: on GTK one that is not sometimes opens collapsed (JDK-8198761). */
+    public static Dialog<ButtonType> create(Window owner) {
+        Dialog<ButtonType> dialog = new Dialog<>();
+        dialog.initOwner(owner);
+        dialog.initModality(Modality.WINDOW_MODAL);
+        dialog.setResizable(true);
+        dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
+                press.consume();
+                dialog.close();
+            }
+        });
+        return dialog;
+    }
+
+    /** These controls consume Escape even when they have no edit to cancel and no popup to close. */
+    private static boolean swallowsEscape(Object control) {
+        return switch (control) {
+            case ListView<?> _, TableView<?> _ -> true;
+            case MenuButton menu -> !menu.isShowing();
+            case ChoiceBox<?> choice -> !choice.isShowing();
+            case ComboBox<?> combo -> !combo.isShowing();
+            default -> false;
+        };
+    }
 
     /** What a dialog is for, above its content. */
     public static HBox head(Icon icon, String title) {

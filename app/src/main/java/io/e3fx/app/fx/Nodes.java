@@ -102,4 +102,14 @@ public final class Nodes {
         node.setVisible(isShown);
         node.setManaged(isShown);
     }
+
+    /** Whether the node is in a scene, and neither it nor an ancestor, such as the content of a tab, is invisible. */
+    public static ObservableValue<Boolean> onScreen(Node node) {
+        ObservableValue<Boolean> above =
+                node.parentProperty().flatMap(Nodes::onScreen).orElse(true);
+        return node.sceneProperty()
+                .flatMap(_ -> node.visibleProperty())
+                .flatMap(isVisible -> isVisible ? above : null)
+                .orElse(false);
+    }
 }

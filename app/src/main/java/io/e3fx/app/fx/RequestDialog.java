@@ -9,11 +9,9 @@ import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
-import javafx.stage.Modality;
 import javafx.stage.Window;
 
 /**
@@ -22,7 +20,7 @@ import javafx.stage.Window;
  */
 public abstract class RequestDialog {
 
-    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final Dialog<ButtonType> dialog;
     private final Label problem = Nodes.label("", "field-problem");
     private final VBox content = new VBox();
     private final Button action;
@@ -30,10 +28,9 @@ public abstract class RequestDialog {
     /** The events that lead to a subclass come once it is shown. */
     @SuppressWarnings("this-escape")
     protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, ButtonType cancelType) {
-        dialog.initOwner(owner);
-        dialog.initModality(Modality.WINDOW_MODAL);
+        dialog = Dialogs.create(owner);
         dialog.setTitle(title);
-        dialog.setResizable(true);
+
         dialog.getDialogPane().getStyleClass().add("request-dialog");
         dialog.getDialogPane().getButtonTypes().setAll(actionType, cancelType);
         problem.setWrapText(true);
@@ -53,13 +50,6 @@ public abstract class RequestDialog {
             if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
                 press.consume();
                 send();
-            }
-        });
-        all.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            // A list consumes Escape to cancel an edit, even if it is not editable.
-            if (press.getCode() == KeyCode.ESCAPE && press.getTarget() instanceof ListView) {
-                press.consume();
-                ((Button) dialog.getDialogPane().lookupButton(cancelType)).fire();
             }
         });
         action.addEventFilter(ActionEvent.ACTION, press -> {

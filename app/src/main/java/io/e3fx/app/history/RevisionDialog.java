@@ -2,6 +2,7 @@ package io.e3fx.app.history;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
+import io.e3fx.app.fx.Dialogs;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
@@ -26,7 +27,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.Modality;
 import javafx.stage.Window;
 
 /** The key tree at an earlier revision. It is modal, so no command of the live page can be applied to its selection. */
@@ -34,7 +34,7 @@ final class RevisionDialog {
 
     private final Page page;
     private final RevisionViewModel model;
-    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final Dialog<ButtonType> dialog;
     private final Banner banner = new Banner();
     private final TextField revision = new TextField();
     private final Label invalid;
@@ -62,11 +62,10 @@ final class RevisionDialog {
         body.getStyleClass().add("past-frame");
         VBox.setVgrow(body, Priority.ALWAYS);
         VBox content = new VBox(banner, toolbar(), body);
+        dialog = Dialogs.create(owner);
         dialog.getDialogPane().getStyleClass().add("revision-dialog");
-        dialog.initOwner(owner);
-        dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setTitle(page.text("revision.title", page.host().title(page.cluster())));
-        dialog.setResizable(true);
+
         dialog.getDialogPane().setContent(content);
         dialog.getDialogPane()
                 .getButtonTypes()

@@ -25,6 +25,8 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
 
 /** The local cluster: starts it with one click, tells each step, stops it. Confined to the FX thread. */
 public final class LocalViewModel implements AutoCloseable {
@@ -387,5 +389,15 @@ public final class LocalViewModel implements AutoCloseable {
         lookForAddresses();
         ready.accept(now.endpoints());
         say(control.trouble());
+    }
+
+    /** Applies a preference at each start and when it changes. A cluster that was found running keeps its own setting. */
+    public Subscription keepRunningWhen(ObservableValue<Boolean> isPreferred) {
+        Runnable apply = () -> {
+            if (origin.get() == ClusterControl.Origin.STARTED && keptRunning.get() != isPreferred.getValue()) {
+                toggleKeepRunning();
+            }
+        };
+        return phase.subscribe((_, _) -> apply.run()).and(isPreferred.subscribe((_, _) -> apply.run()));
     }
 }

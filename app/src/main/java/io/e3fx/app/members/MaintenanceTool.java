@@ -6,11 +6,13 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The maintenance section of the Cluster page, and its confirmations. Confined to the FX thread. */
 public final class MaintenanceTool implements Tool {
@@ -41,7 +43,7 @@ public final class MaintenanceTool implements Tool {
                 .maintenance()
                 .ifPresentOrElse(
                         maintenance -> {
-                            MaintenanceView view = view(maintenance);
+                            MaintenanceView view = view(maintenance, commands);
                             subscriptions.add(view::close);
                             panes.addClusterSection(ID, page.text("maintenance.title"), view);
                             commands.on(OPEN, () -> panes.open(ID));
@@ -54,7 +56,7 @@ public final class MaintenanceTool implements Tool {
         subscriptions.close();
     }
 
-    private MaintenanceView view(ClusterMaintenance maintenance) {
+    private MaintenanceView view(ClusterMaintenance maintenance, CommandTable commands) {
         PageContext context = page.context();
         MaintenanceViewModel model = new MaintenanceViewModel(
                 maintenance,
@@ -62,8 +64,25 @@ public final class MaintenanceTool implements Tool {
                 context.background(),
                 context.texts(),
                 context.sentences());
+        commands.offer(() -> Stream.of(Action.values())
+                .filter(action ->
+                        action.isRead() || !page.safeguard().readOnlyProperty().get())
+                .map(action -> new PaletteAction(
+                        page.text("maintenance.title"), page.text("maintenance." + action + ".title"), () -> {
+                            commands.run(OPEN);
+                            model.look(() -> askIfPossible(model, action));
+                        }))
+                .toList());
         return new MaintenanceView(
                 model, page.safeguard().readOnlyProperty(), action -> ask(model, action), context.texts());
+    }
+
+    private void askIfPossible(MaintenanceViewModel model, Action action) {
+        if (model.isPossible(action)) {
+            ask(model, action);
+        } else {
+            page.host().warn(page.text("palette.notPossible", page.text("maintenance." + action + ".title")));
+        }
     }
 
     private void ask(MaintenanceViewModel model, Action action) {

@@ -119,7 +119,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         look(() -> background.mailbox().postAfter(PAUSE, this::askAgain));
     }
 
-    private void look(Runnable then) {
+    void look(Runnable then) {
         ClusterView now = cluster.get();
         background.run(() -> maintenance.look(now), told -> {
             overview.set(told);

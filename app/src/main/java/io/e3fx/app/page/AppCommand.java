@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 
@@ -10,8 +11,9 @@ import java.util.Optional;
  * @param icon its glyph
  * @param shortcut the keys that run it
  * @param place its place in the menu
+ * @param isToggle whether menus show it as a check item, with the state from {@link CommandTable#toggle}
  */
-public record AppCommand(String name, Optional<Icon> icon, Optional<String> shortcut, Place place) {
+public record AppCommand(String name, Optional<Icon> icon, Optional<String> shortcut, Place place, boolean isToggle) {
 
     /** The place of a command in the menu. */
     public enum Place {
@@ -27,16 +29,23 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         FIND,
         /** With the work on the cluster. */
         CLUSTER,
-        /** With the work on the chosen keys. */
+        /** With import and export, in the File menu. */
         KEYS,
-        /** With the history of the chosen keys; in the menu of the tree, too. */
-        PAST
+        /** In the History submenu of the Key menu and of the tree's menu. */
+        PAST,
+        /** With the marks of the selected key, in the Key menu and the tree's menu. */
+        MARK
     }
 
     /** On macOS Command+H hides the window. */
-    private static final String REPLACE_KEYS =
-            System.getProperty("os.name", "").startsWith("Mac") ? "Shortcut+Alt+F" : "Shortcut+H";
+    private static final String REPLACE_KEYS = Shortcuts.IS_MAC ? "Shortcut+Alt+F" : "Shortcut+H";
 
+    /** On macOS Option with an arrow key moves by words. */
+    public static final AppCommand BACK = new AppCommand(
+            "back", Icon.CHEVRON_LEFT, Shortcuts.IS_MAC ? "Shortcut+Open Bracket" : "Alt+Left", Place.PAGE);
+
+    public static final AppCommand FORWARD = new AppCommand(
+            "forward", Icon.CHEVRON_RIGHT, Shortcuts.IS_MAC ? "Shortcut+Close Bracket" : "Alt+Right", Place.PAGE);
     public static final AppCommand NEW_KEY = new AppCommand("newKey", Icon.ADD_KEY, "Shortcut+N", Place.PAGE);
     public static final AppCommand NEW_DIRECTORY =
             new AppCommand("newDirectory", Icon.ADD_DIRECTORY, "Shortcut+Shift+N", Place.PAGE);
@@ -59,7 +68,8 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand COPY_PATH = new AppCommand("copyPath", Icon.COPY, Place.PAGE);
     public static final AppCommand COPY_VALUE =
             new AppCommand("copyValue", Optional.empty(), Optional.of("Shortcut+Shift+C"), Place.PAGE);
-    public static final AppCommand COPY_CURL = new AppCommand("copyCurl", Icon.TERMINAL, "Shortcut+Alt+C", Place.PAGE);
+    public static final AppCommand COPY_CURL =
+            new AppCommand("copyCurl", Optional.empty(), Optional.of("Shortcut+Alt+C"), Place.PAGE);
     public static final AppCommand COPY_ETCDCTL = new AppCommand("copyEtcdctl", Place.PAGE);
     public static final AppCommand COPY_HTTPIE = new AppCommand("copyHttpie", Place.PAGE);
     public static final AppCommand GO_TO = new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE);
@@ -72,7 +82,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("findPrevious", Optional.empty(), Optional.of("Shift+F3"), Place.PAGE);
     public static final AppCommand GO_TO_LINE =
             new AppCommand("goToLine", Optional.empty(), Optional.of("Shortcut+G"), Place.PAGE);
-    public static final AppCommand WRAP = new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE);
+    public static final AppCommand WRAP = new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE).asToggle();
     public static final AppCommand LAY_OUT = new AppCommand("layOut", Icon.LAY_OUT, "Shift+Alt+F", Place.PAGE);
     public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE);
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE);
@@ -96,13 +106,14 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("focusMembers", Optional.empty(), Optional.of("Alt+3"), Place.PAGE);
     public static final AppCommand FOCUS_TOOLS =
             new AppCommand("focusTools", Optional.empty(), Optional.of("Alt+4"), Place.PAGE);
-    public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE);
+    public static final AppCommand PRODUCTION = new AppCommand("production", Icon.WARNING, Place.PAGE).asToggle();
     public static final AppCommand STOP_LOCAL = new AppCommand("stopLocal", Icon.STOP, Place.WINDOW);
     public static final AppCommand LOAD_SAMPLES = new AppCommand("loadSamples", Icon.BOOK, Place.PAGE);
     public static final AppCommand EDIT = new AppCommand("edit", Icon.EDIT, "F2", Place.PAGE);
     public static final AppCommand SAVE = new AppCommand("save", Icon.SAVE, "Shortcut+S", Place.PAGE);
     public static final AppCommand REVERT = new AppCommand("revert", Icon.REVERT, "Shortcut+Alt+Z", Place.PAGE);
-    public static final AppCommand COMPARE = new AppCommand("compare", Icon.HISTORY, "Shortcut+Shift+D", Place.PAGE);
+    public static final AppCommand COMPARE =
+            new AppCommand("compare", Icon.HISTORY, "Shortcut+Shift+D", Place.PAGE).asToggle();
     public static final AppCommand RENAME =
             new AppCommand("rename", Optional.empty(), Optional.of("Shift+F6"), Place.PAGE);
     public static final AppCommand MOVE_TO = new AppCommand("moveTo", Place.PAGE);
@@ -133,6 +144,16 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     /** A command that only the menu has. */
     public AppCommand(String name, Place place) {
         this(name, Optional.empty(), Optional.empty(), place);
+    }
+
+    /** A command that is not a toggle. */
+    public AppCommand(String name, Optional<Icon> icon, Optional<String> shortcut, Place place) {
+        this(name, icon, shortcut, place, false);
+    }
+
+    /** The same command as a check item. */
+    public AppCommand asToggle() {
+        return new AppCommand(name, icon, shortcut, place, true);
     }
 
     /** The name of its text. */

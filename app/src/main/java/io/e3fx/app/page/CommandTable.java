@@ -1,14 +1,24 @@
 package io.e3fx.app.page;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 
 /** What each command does at one place: the window, or a cluster's page. Confined to the FX thread. */
 public final class CommandTable {
 
     private final Map<AppCommand, Runnable> actions = new HashMap<>();
+    private final Map<AppCommand, BooleanProperty> checked = new HashMap<>();
+    private final Map<AppCommand, BooleanProperty> enabled = new HashMap<>();
+    private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
     private Predicate<AppCommand> isPermitted = _ -> true;
 
     /** Runs only the commands that pass this check, which tells the user about the others. */
@@ -30,7 +40,7 @@ public final class CommandTable {
         if (action == null) {
             return false;
         }
-        if (isPermitted.test(command)) {
+        if (enabledProperty(command).get() && isPermitted.test(command)) {
             action.run();
         }
         return true;
@@ -39,5 +49,43 @@ public final class CommandTable {
     /** The commands with an action here. */
     public Set<AppCommand> commands() {
         return Set.copyOf(actions.keySet());
+    }
+
+    /** Sets the action of a {@linkplain AppCommand#isToggle toggle}, and the state that its check items show. */
+    public CommandTable toggle(AppCommand command, ObservableValue<Boolean> isOn, Runnable action) {
+        state(checked, command, false).bind(isOn);
+        return on(command, action);
+    }
+
+    /** Disables a command while the condition is false. */
+    public CommandTable enableWhen(AppCommand command, ObservableValue<Boolean> condition) {
+        state(enabled, command, true).bind(condition);
+        return this;
+    }
+
+    /** Whether a toggle is on. */
+    public ReadOnlyBooleanProperty checkedProperty(AppCommand command) {
+        return state(checked, command, false);
+    }
+
+    /** Whether a command can be run now. */
+    public ReadOnlyBooleanProperty enabledProperty(AppCommand command) {
+        return state(enabled, command, true);
+    }
+
+    /** Adds actions to the command palette. The source is called each time the palette opens, and must not block. */
+    public CommandTable offer(Supplier<List<PaletteAction>> source) {
+        offers.add(source);
+        return this;
+    }
+
+    /** The actions that are offered now. */
+    public List<PaletteAction> paletteActions() {
+        return offers.stream().flatMap(source -> source.get().stream()).toList();
+    }
+
+    /** Created on first use, because menus are built before their commands are registered. */
+    private static BooleanProperty state(Map<AppCommand, BooleanProperty> states, AppCommand command, boolean initial) {
+        return states.computeIfAbsent(command, _ -> new SimpleBooleanProperty(initial));
     }
 }

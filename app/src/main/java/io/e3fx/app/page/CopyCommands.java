@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.editor.EditState;
 import io.e3fx.app.formats.ByteSpelling;
 import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText.Program;
@@ -7,6 +8,9 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 
 /**
  * Puts keys, values and requests for them on the clipboard.
@@ -15,13 +19,54 @@ import io.e3fx.launcher.client.http.RawRequest;
  */
 public record CopyCommands(Page page) {
 
+    /** The commands that copy a command line for one program. */
+    private record Lines(Program program, AppCommand read) {
+
+        AppCommand write() {
+            return new AppCommand(read.name() + "Write", AppCommand.Place.PAGE);
+        }
+
+        AppCommand watch() {
+            return new AppCommand(read.name() + "Watch", AppCommand.Place.PAGE);
+        }
+    }
+
+    private static final List<Lines> LINES = List.of(
+            new Lines(Program.ETCDCTL, AppCommand.COPY_ETCDCTL),
+            new Lines(Program.CURL, AppCommand.COPY_CURL),
+            new Lines(Program.HTTPIE, AppCommand.COPY_HTTPIE));
+
+    /** The content of the "Copy as" menu, one group for each program. */
+    public static List<List<AppCommand>> groups() {
+        return LINES.stream()
+                .map(lines -> List.of(lines.read(), lines.write(), lines.watch()))
+                .toList();
+    }
+
     /** Registers the commands. */
     public void register(CommandTable table) {
-        table.on(AppCommand.COPY_PATH, this::copyPath)
-                .on(AppCommand.COPY_VALUE, this::copyValue)
-                .on(AppCommand.COPY_CURL, () -> copyRequest(Program.CURL))
-                .on(AppCommand.COPY_ETCDCTL, () -> copyRequest(Program.ETCDCTL))
-                .on(AppCommand.COPY_HTTPIE, () -> copyRequest(Program.HTTPIE));
+        table.on(AppCommand.COPY_PATH, this::copyPath).on(AppCommand.COPY_VALUE, this::copyValue);
+        ObservableValue<Optional<KeyNode>> shown =
+                page.cluster().editor().stateProperty().map(EditState::shown);
+        for (Lines lines : LINES) {
+            Program program = lines.program();
+            table.on(lines.read(), () -> copyRequest(program))
+                    .on(lines.write(), () -> shown.getValue().ifPresent(node -> copyWrite(node, program)))
+                    .on(
+                            lines.watch(),
+                            () -> shown.getValue()
+                                    .ifPresent(node -> copyAs(requests().watch(node.key()), program)))
+                    .enableWhen(
+                            lines.write(),
+                            shown.map(node -> node.flatMap(KeyNode::value).isPresent()))
+                    .enableWhen(
+                            lines.watch(),
+                            shown.map(node -> node.filter(KeyNode::isDirectory).isPresent()));
+        }
+    }
+
+    private void copyWrite(KeyNode node, Program program) {
+        copyAs(node.value().flatMap(value -> requests().save(node, value)), program);
     }
 
     private void copyPath() {
@@ -62,11 +107,12 @@ public record CopyCommands(Page page) {
 
     /** Puts the request for a change on the clipboard, as a line for this program. */
     public void copyAs(Write write, Program program) {
-        requests()
-                .of(write)
-                .ifPresentOrElse(
-                        request -> copyAs(request, program),
-                        () -> page.host().warn(page.text("copied.line.noRequest")));
+        copyAs(requests().of(write), program);
+    }
+
+    private void copyAs(Optional<RawRequest> possible, Program program) {
+        possible.ifPresentOrElse(
+                request -> copyAs(request, program), () -> page.host().warn(page.text("copied.line.noRequest")));
     }
 
     private void copyAs(RawRequest request, Program program) {

@@ -3,10 +3,12 @@ package io.e3fx.app.page;
 import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
 
 /** Keys and directories of one cluster that a person has marked, for one purpose. Confined to the FX thread. */
 public final class MarkedKeys {
@@ -48,5 +50,11 @@ public final class MarkedKeys {
         paths.set(List.copyOf(next));
         remember.accept(paths.get());
         return true;
+    }
+
+    /** Whether the selected key is marked, as either changes. */
+    public ObservableValue<Boolean> isMarked(ObservableValue<Optional<Key>> selected) {
+        return selected.flatMap(
+                key -> paths.map(all -> key.filter(all::contains).isPresent()));
     }
 }

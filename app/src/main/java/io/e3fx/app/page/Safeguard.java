@@ -33,7 +33,7 @@ public final class Safeguard {
     private final Button allow;
     private final VBox marks = new VBox();
     private final ReadOnlyBooleanWrapper isReadOnly = new ReadOnlyBooleanWrapper();
-    private boolean isProduction;
+    private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
     private boolean isLooking;
 
     /** Creates it; {@link #follow} finds out more once the cluster answers. */
@@ -70,6 +70,11 @@ public final class Safeguard {
         return isReadOnly.getReadOnlyProperty();
     }
 
+    /** Whether the cluster is marked as production. */
+    public ReadOnlyBooleanProperty productionProperty() {
+        return isProduction.getReadOnlyProperty();
+    }
+
     /** Looks whether the keys are those of Kubernetes, once the cluster answers; a write may have looked before. */
     public Subscription follow() {
         return cluster.statusProperty().subscribe(now -> {
@@ -90,7 +95,7 @@ public final class Safeguard {
 
     /** Marks the page as that of a production cluster, or not. */
     public void setProduction(boolean isMarked) {
-        isProduction = isMarked;
+        isProduction.set(isMarked);
         Nodes.show(production, isMarked);
     }
 
@@ -109,7 +114,7 @@ public final class Safeguard {
      * @param what the change in words
      */
     public void sure(String what, Runnable change) {
-        if (isProduction) {
+        if (isProduction.get()) {
             new ProductionDialog(host.window(), address, what, context.texts(), change).show();
         } else {
             change.run();

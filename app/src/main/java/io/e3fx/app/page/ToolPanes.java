@@ -4,6 +4,8 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.ArrayList;
+import java.util.List;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
@@ -31,6 +33,8 @@ public final class ToolPanes extends BorderPane {
     public static final String CLUSTER = "cluster";
 
     private final VBox banners = new VBox();
+    private final List<PaletteAction> places = new ArrayList<>();
+    private final String paletteGroup;
     private final Drawer drawer;
     private final Deck pages;
     private final Deck sections;
@@ -43,6 +47,7 @@ public final class ToolPanes extends BorderPane {
      */
     public ToolPanes(Region keys, double divider, Texts texts) {
         getStyleClass().add("tool-panes");
+        paletteGroup = texts.get("palette.page");
         drawer = new Drawer(keys, divider, texts);
 
         HBox tabs = new HBox();
@@ -69,6 +74,7 @@ public final class ToolPanes extends BorderPane {
      * @return the text of its button, which may be changed
      */
     public StringProperty add(String id, String title, Icon icon, Node content) {
+        offer(id, title);
         return drawer.add(id, title, icon, content);
     }
 
@@ -87,6 +93,7 @@ public final class ToolPanes extends BorderPane {
         button.setContentDisplay(ContentDisplay.TOP);
         button.getStyleClass().add("rail-button");
         button.accessibleTextProperty().bind(Bindings.concat(title, " ", badge.textProperty()));
+        offer(id, title);
         pages.add(id, button, content);
         return badge.textProperty();
     }
@@ -96,6 +103,7 @@ public final class ToolPanes extends BorderPane {
         ToggleButton button = new ToggleButton(title);
         button.setId("section-" + id);
         button.getStyleClass().add("section-tab");
+        offer(id, title);
         sections.add(id, button, content);
     }
 
@@ -150,6 +158,15 @@ public final class ToolPanes extends BorderPane {
     /** The drawer of the Keys page. */
     public Drawer drawer() {
         return drawer;
+    }
+
+    /** An action that opens it for each page, section and pane. */
+    public List<PaletteAction> paletteActions() {
+        return List.copyOf(places);
+    }
+
+    private void offer(String id, String title) {
+        places.add(new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
     /** The order of the children is that of the Tab key. */

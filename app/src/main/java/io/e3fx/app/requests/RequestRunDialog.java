@@ -24,7 +24,6 @@ import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.VBox;
-import javafx.stage.Modality;
 import javafx.stage.Window;
 import javafx.util.Subscription;
 
@@ -37,7 +36,7 @@ public final class RequestRunDialog {
     /** An answer may have a mebibyte; a text area takes this much without a stall. */
     private static final int MOST_SHOWN = 64 * 1024;
 
-    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final Dialog<ButtonType> dialog;
     private final Function<? super RawRequest, RunResult> run;
     private final Background background;
     private final Texts texts;
@@ -70,9 +69,8 @@ public final class RequestRunDialog {
         this.sentences = sentences;
         ButtonType sendType = new ButtonType(texts.get("run.send"), ButtonBar.ButtonData.OK_DONE);
         ButtonType closeType = new ButtonType(texts.get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE);
-        dialog.initOwner(owner);
-        dialog.initModality(Modality.WINDOW_MODAL);
-        dialog.setResizable(true);
+        dialog = Dialogs.create(owner);
+
         dialog.getDialogPane().getStyleClass().addAll("request-dialog", "run-dialog");
         dialog.getDialogPane().getButtonTypes().setAll(sendType, closeType);
         send = (Button) dialog.getDialogPane().lookupButton(sendType);

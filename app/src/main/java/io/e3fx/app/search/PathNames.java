@@ -8,16 +8,27 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** The names in a cluster that begin as a person types them. Immutable. */
-final class PathNames {
+public final class PathNames {
 
     /** Who wants to see more of them types on. */
     static final int MOST = 50;
+
+    /** How many entries {@link #matching} reads of a directory that is not loaded. */
+    static final int MAX_LISTED = 2_000;
+
+    /** How many loaded entries {@link #matching} looks at. */
+    private static final int MAX_SCANNED = 200_000;
 
     private final KeyTree known;
     private final KeyAccess keys;
@@ -28,7 +39,7 @@ final class PathNames {
      *
      * @param known directories that need not be asked for
      */
-    PathNames(KeyTree known, KeyAccess keys, ClusterAccess connection) {
+    public PathNames(KeyTree known, KeyAccess keys, ClusterAccess connection) {
         this.known = known;
         this.keys = keys;
         this.connection = connection;
@@ -36,17 +47,60 @@ final class PathNames {
 
     /** Whole names, {@link #MOST} at most; those of directories end with what separates names. Waits for the answer. */
     List<String> beginning(String typed) {
-        String start = typed.strip();
-        String separator = String.valueOf(connection.separator());
-        List<String> names = names(start);
-        return names.isEmpty() && !start.startsWith(separator) ? names(separator + start) : names;
+        return beginning(typed, Integer.MAX_VALUE);
     }
 
-    private List<String> names(String start) {
+    /** Whether the text has a separator, and so is a path rather than a word. */
+    public boolean isPath(String typed) {
+        return typed.indexOf(connection.separator()) >= 0;
+    }
+
+    /**
+     * The completions of a path, then the bookmarks and loaded keys that contain the text; at most {@link #MOST}. Blocks.
+     * Only a path is looked up in the cluster.
+     */
+    public List<String> matching(String typed, Key top, List<Key> bookmarks) {
+        String wanted = typed.strip().toLowerCase(Locale.ROOT);
+        Predicate<Key> matches = key -> key.toString().toLowerCase(Locale.ROOT).contains(wanted);
+        Set<String> names = new LinkedHashSet<>(isPath(typed) ? beginning(typed, MAX_LISTED) : List.of());
+        bookmarks.stream()
+                .filter(matches)
+                .forEach(key -> names.add(name(
+                        key, known.entry(key).filter(TreeEntry::isDirectory).isPresent())));
+        Deque<Key> directories = new ArrayDeque<>(List.of(top));
+        int scanned = 0;
+        while (!directories.isEmpty()) {
+            Optional<Children> children = known.directory(directories.remove()).map(KeyTree.Directory::children);
+            int size = children.map(Children::size).orElse(0);
+            for (int i = 0; i < size && names.size() < MOST && scanned < MAX_SCANNED; i++, scanned++) {
+                TreeEntry entry = children.orElseThrow().get(i);
+                if (entry.isDirectory()) {
+                    directories.add(entry.key());
+                }
+                if (matches.test(entry.key())) {
+                    names.add(name(entry.key(), entry.isDirectory()));
+                }
+            }
+        }
+        return names.stream().limit(MOST).toList();
+    }
+
+    private String name(Key key, boolean isDirectory) {
+        return isDirectory ? key.toString() + connection.separator() : key.toString();
+    }
+
+    private List<String> beginning(String typed, int maxListed) {
+        String start = typed.strip();
+        String separator = String.valueOf(connection.separator());
+        List<String> names = names(start, maxListed);
+        return names.isEmpty() && !start.startsWith(separator) ? names(separator + start, maxListed) : names;
+    }
+
+    private List<String> names(String start, int maxListed) {
         char separator = connection.separator();
         int last = start.lastIndexOf(separator) + 1;
         Key directory = connection.path(start.substring(0, last));
-        Found found = new Found(start.toLowerCase(Locale.ROOT), separator);
+        Found found = new Found(start.toLowerCase(Locale.ROOT), separator, maxListed);
         try {
             Optional<Children> children = known.directory(directory).map(KeyTree.Directory::children);
             if (children.isPresent()) {
@@ -76,7 +130,10 @@ final class PathNames {
         private final char separator;
         private final List<String> names = new ArrayList<>();
 
-        Found(String start, char separator) {
+        private int remaining;
+
+        Found(String start, char separator, int maxListed) {
+            this.remaining = maxListed;
             this.start = start;
             this.separator = separator;
         }
@@ -100,6 +157,9 @@ final class PathNames {
         @Override
         public void child(KeyNode child) {
             add(child.key(), child.isDirectory());
+            if (--remaining == 0) {
+                throw new EnoughException();
+            }
         }
 
         @Override

@@ -32,7 +32,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
 
     /** Marks what is chosen, or takes its mark away. */
     public static final AppCommand BOOKMARK =
-            new AppCommand("bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.FIND);
+            new AppCommand("bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.MARK).asToggle();
 
     /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, ENDING, BOOKMARK);
@@ -68,8 +68,9 @@ public final class SearchTool implements SearchView.Actions, Tool {
                     ask(panes, page.cluster().keys().top());
                     view.searchEnding();
                 })
-                .on(
+                .toggle(
                         BOOKMARK,
+                        bookmarks.isMarked(page.cluster().keys().selectedProperty()),
                         () -> page.cluster().keys().selectedProperty().get().ifPresent(this::mark));
     }
 

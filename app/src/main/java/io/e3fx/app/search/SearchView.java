@@ -3,6 +3,7 @@ package io.e3fx.app.search;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
@@ -264,7 +265,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
             if (press.getCode() == KeyCode.ENTER) {
                 actions.open(table.getSelectionModel().getSelectedItem().key());
                 press.consume();
-            } else if (press.getCode() == KeyCode.DELETE) {
+            } else if (Shortcuts.isDelete(press)) {
                 actions.delete(chosen());
                 press.consume();
             } else if (COPY.match(press)) {

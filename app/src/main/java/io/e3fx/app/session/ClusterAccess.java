@@ -89,6 +89,11 @@ public record ClusterAccess(
         return new ClusterAccess(endpoints, credentials, tls, addresses, start, other, cautions, separator);
     }
 
+    /** The same with another separator of v3 keys, starting at the root. */
+    public ClusterAccess withSeparator(char other) {
+        return new ClusterAccess(endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other);
+    }
+
     /**
      * The same for this user. In the v2 API a user who may not read all keys starts at the first directory that it may read,
      * because the cluster refuses those above as a whole.

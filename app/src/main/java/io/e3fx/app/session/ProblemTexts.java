@@ -4,6 +4,8 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Says a {@link Problem} in one sentence with a next step. Immutable. */
 public final class ProblemTexts implements Function<Problem, String> {
@@ -17,6 +19,8 @@ public final class ProblemTexts implements Function<Problem, String> {
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
 
+    private static final Pattern V3_MESSAGE = Pattern.compile("etcdserver: [a-z ]*[a-z]");
+
     private final Lookup texts;
 
     /** Sentences in the language of these texts. */
@@ -28,7 +32,7 @@ public final class ProblemTexts implements Function<Problem, String> {
     public String apply(Problem problem) {
         return switch (problem) {
             case Problem.Refused refused -> refused(refused.error());
-            case Problem.Unreachable _ -> texts.get("problem.unreachable");
+            case Problem.Unreachable(String details) -> unreachable(details);
             case Problem.NoQuorum _ -> texts.get("problem.noQuorum");
             case Problem.OtherCluster _ -> texts.get("problem.otherCluster");
             case Problem.RolledBack _ -> texts.get("problem.rolledBack");
@@ -39,10 +43,28 @@ public final class ProblemTexts implements Function<Problem, String> {
         };
     }
 
+    /** The client treats gRPC's UNAVAILABLE like a member that is down, but some members say why they are unavailable. */
+    private String unreachable(String details) {
+        Matcher reason = V3_MESSAGE.matcher(details);
+        String message = reason.find() ? reason.group() : "";
+        return NextStep.of(message)
+                .map(step -> texts.get("problem.rejected", message, texts.get(step.text())))
+                .orElseGet(() -> texts.get("problem.unreachable"));
+    }
+
+    private String rejected(EtcdError error) {
+        String message =
+                error.cause().map(cause -> error.message() + " (" + cause + ")").orElse(error.message());
+        return texts.get(
+                "problem.rejected",
+                message.replaceFirst("\\.$", ""),
+                texts.get(NextStep.of(error).text()));
+    }
+
     private String refused(EtcdError error) {
         String cause = error.cause().orElse("");
         if (error.errorCode().isEmpty()) {
-            return texts.get("problem.refused", error.message());
+            return rejected(error);
         }
         return switch (error.errorCode().getAsInt()) {
             case ErrorCode.KEY_NOT_FOUND ->
@@ -54,8 +76,11 @@ public final class ProblemTexts implements Function<Problem, String> {
             case ErrorCode.ROOT_READ_ONLY -> texts.get("problem.107");
             case ErrorCode.DIRECTORY_NOT_EMPTY -> texts.get("problem.108", cause);
             case ErrorCode.READ_ONLY -> texts.get("problem.readOnly");
-            case ErrorCode.UNAUTHORIZED -> texts.get(error.needsLogin() ? "problem.login" : "problem.110");
-            default -> texts.get("problem.refused", error.toString());
+            case ErrorCode.UNAUTHORIZED ->
+                NextStep.of(error) == NextStep.SIGN_IN_AGAIN
+                        ? rejected(error)
+                        : texts.get(error.needsLogin() ? "problem.login" : "problem.110");
+            default -> rejected(error);
         };
     }
 }

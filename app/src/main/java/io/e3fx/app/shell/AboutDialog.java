@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;
 import java.util.Optional;
-import javafx.scene.control.Alert;
 import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
@@ -42,10 +42,9 @@ final class AboutDialog {
     }
 
     private static void show(Window owner, Texts texts, Optional<String> licences) {
-        Alert about = new Alert(Alert.AlertType.NONE);
-        about.initOwner(owner);
+        Dialog<ButtonType> about = Dialogs.create(owner);
         about.setTitle(texts.get("about.title"));
-        about.getButtonTypes().setAll(ButtonType.CLOSE);
+        about.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
         VBox words = new VBox(
                 Nodes.label((texts.get("app.name") + " " + version()).strip(), "dialog-title"),
                 Nodes.label(texts.get("about.text"), "dialog-sentence"));
@@ -60,5 +59,6 @@ final class AboutDialog {
         about.getDialogPane().getStyleClass().add("request-dialog");
         about.getDialogPane().setContent(Dialogs.scrolling(words));
         about.show();
+        Dialogs.fit(about);
     }
 }

@@ -1,9 +1,19 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.search.PathNames;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Key;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -19,23 +29,31 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The commands of the menu in one list over the window, filtered while typing: Enter or a click runs one, Escape or
- * another focus closes it. Confined to the FX thread.
+ * The menu items, the actions of the shown page and its key paths in one list over the window, filtered while typing. Enter
+ * or a click runs an entry; Escape or a change of focus closes the list. Confined to the FX thread.
  */
 final class CommandPalette extends VBox {
 
     /** How many lines Page Down goes on. */
     private static final int PAGE = 8;
 
+    /** Keys are looked up once typing has paused for this long. */
+    private static final Duration QUIET = Duration.ofMillis(150);
+
     private final List<Menu> menus;
+    private final Supplier<Optional<Workspace>> page;
+    private final Latest lookup;
     private final TextField query = new TextField();
-    private final ListView<MenuCommand> list = new ListView<>();
+    private final ListView<PaletteEntry> list = new ListView<>();
     private final Texts texts;
-    private List<MenuCommand> commands = List.of();
+    private List<PaletteEntry> commands = List.of();
+    private Optional<Workspace> searched = Optional.empty();
     private Runnable returnFocus = () -> {};
 
-    CommandPalette(List<Menu> menus, Texts texts) {
+    CommandPalette(List<Menu> menus, Supplier<Optional<Workspace>> page, Background background, Texts texts) {
         this.menus = menus;
+        this.page = page;
+        this.lookup = new Latest(background);
         this.texts = texts;
         getStyleClass().add("palette");
         query.setId("palette-query");
@@ -53,25 +71,37 @@ final class CommandPalette extends VBox {
                 Nodes.show(this, false);
             }
         });
+        visibleProperty().subscribe((_, _) -> {
+            if (!isVisible()) {
+                lookup.cancel();
+                searched = Optional.empty();
+                commands = List.of();
+                list.getItems().clear();
+            }
+        });
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
     }
 
     /** Offers what can be run now. */
     void showCommands() {
-        open("palette.commands", command -> !command.item().isDisable());
+        searched = page.get();
+        open("palette.commands", PaletteEntry::isEnabled);
     }
 
     /** Lists what has a shortcut, also what can't be run now. */
     void showShortcuts() {
+        searched = Optional.empty();
         open("palette.shortcuts", command -> !command.keys().isEmpty());
     }
 
-    private void open(String name, Predicate<MenuCommand> isListed) {
+    private void open(String name, Predicate<PaletteEntry> isListed) {
         if (!isVisible()) {
             Node before = getScene().getFocusOwner();
             returnFocus = before == null ? () -> {} : before::requestFocus;
         }
-        commands = MenuCommand.of(menus).stream().filter(isListed).toList();
+        List<PaletteAction> actions =
+                searched.map(shown -> shown.commands().paletteActions()).orElse(List.of());
+        commands = PaletteEntry.of(menus, actions).stream().filter(isListed).toList();
         query.setPromptText(texts.get(name));
         query.setAccessibleText(texts.get(name));
         query.clear();
@@ -81,8 +111,35 @@ final class CommandPalette extends VBox {
     }
 
     private void filter(String typed) {
-        list.getItems().setAll(MenuCommand.matching(commands, typed));
+        list.getItems().setAll(PaletteEntry.matching(commands, typed));
+        lookup.cancel();
+        searched.filter(_ -> !typed.isBlank()).ifPresent(shown -> findKeys(shown, typed));
         choose(0);
+    }
+
+    /** A typed path can be opened at once; matching keys follow below, so that the selection does not move. */
+    private void findKeys(Workspace shown, String typed) {
+        ClusterViewModel cluster = shown.cluster();
+        PathNames names = new PathNames(
+                cluster.keys().treeProperty().get(),
+                cluster.access(),
+                cluster.session().access());
+        boolean isPath = names.isPath(typed);
+        if (isPath) {
+            list.getItems().add(keyEntry(shown, typed, "palette.path"));
+        }
+        Key top = cluster.keys().top();
+        List<Key> bookmarks = cluster.bookmarks().pathsProperty().get();
+        lookup.run(QUIET, () -> names.matching(typed, top, bookmarks), paths -> {
+            paths.stream()
+                    .filter(path -> !isPath || !path.equals(typed))
+                    .forEach(path -> list.getItems().add(keyEntry(shown, path, "palette.key")));
+            choose(list.getSelectionModel().getSelectedIndex());
+        });
+    }
+
+    private PaletteEntry keyEntry(Workspace shown, String path, String group) {
+        return PaletteEntry.of(new PaletteAction(texts.get(group), path, () -> shown.openKey(path)));
     }
 
     private void press(KeyEvent press) {
@@ -115,15 +172,15 @@ final class CommandPalette extends VBox {
     }
 
     /** With the focus where it was: a command may be about what has it. */
-    private void run(MenuCommand command) {
-        if (command != null && !command.item().isDisable()) {
+    private void run(PaletteEntry command) {
+        if (command != null && command.isEnabled()) {
             close();
-            command.item().fire();
+            command.run().run();
         }
     }
 
     /** One command: its title, its menu, its shortcut. */
-    private final class Line extends ListCell<MenuCommand> {
+    private final class Line extends ListCell<PaletteEntry> {
         private final Label title = Nodes.label("", "palette-title");
         private final Label menu = Nodes.label("", "remark");
         private final Label keys = Nodes.label("", "tag");
@@ -136,16 +193,18 @@ final class CommandPalette extends VBox {
         }
 
         @Override
-        protected void updateItem(MenuCommand command, boolean isEmpty) {
+        protected void updateItem(PaletteEntry command, boolean isEmpty) {
             super.updateItem(command, isEmpty);
             setGraphic(isEmpty ? null : line);
-            setDisable(!isEmpty && command.item().isDisable());
+            setDisable(!isEmpty && !command.isEnabled());
             if (!isEmpty) {
                 title.setText(command.title());
-                menu.setText(command.menu());
+                title.setGraphic(command.isChecked() ? new IconView(Icon.CHECK) : null);
+                menu.setText(command.group());
                 keys.setText(command.keys());
                 Nodes.show(keys, !command.keys().isEmpty());
-                setAccessibleText(String.join(", ", command.title(), command.menu(), command.keys()));
+                String state = command.isChecked() ? texts.get("palette.checked") : "";
+                setAccessibleText(String.join(", ", command.title(), command.group(), command.keys(), state));
             }
         }
     }

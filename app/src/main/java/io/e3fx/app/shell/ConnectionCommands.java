@@ -45,24 +45,28 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.show = show;
     }
 
-    @Override
-    public void open(ClusterAccess access) {
+    void open(ClusterAccess access) {
         show.accept(access, Connection.of(ConnectForm.of("")));
     }
 
     @Override
+    public void openNew(ClusterAccess access) {
+        open(access.withSeparator(memory.separator()));
+    }
+
+    @Override
     public void check(String addresses) {
-        dialog(Optional.empty()).showAndCheck(addresses);
+        dialog(Optional.empty()).showAndCheck(newConnection(addresses));
     }
 
     @Override
     public void ask(String addresses) {
-        dialog(Optional.empty()).showAll(addresses);
+        dialog(Optional.empty()).showAll(newConnection(addresses));
     }
 
     @Override
     public void add() {
-        dialog(Optional.empty()).show("");
+        dialog(Optional.empty()).show(newConnection(""));
     }
 
     @Override
@@ -223,6 +227,10 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 text("connection.notAgain", connection.form().addresses()),
                 text("connect.options"),
                 () -> dialog(nameOf(connection)).showAndCheck(connection));
+    }
+
+    private Connection newConnection(String addresses) {
+        return Connection.of(ConnectForm.of(addresses, memory.separator()));
     }
 
     private ConnectDialog dialog(Optional<String> oldName) {

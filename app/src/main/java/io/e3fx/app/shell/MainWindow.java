@@ -87,8 +87,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 shown.flatMap(page -> page.map(Workspace::offeredProperty).orElse(null))
                         .map(Optional::of)
                         .orElse(Optional.empty()),
+                shown.map(page -> page.map(Workspace::commands).orElse(null)),
                 this::run);
-        palette = new CommandPalette(menu.bar().getMenus(), context.texts());
+        palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.background(), context.texts());
         register();
         BorderPane root = new BorderPane(tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
         root.getStyleClass().add("window");
@@ -114,6 +115,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
                 cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
+        clusters.onEach(cluster -> subscriptions.add(cluster.keepRunningWhen(memory.keepsClustersRunningProperty())));
         Ticking ticking = new Ticking(TICK, () -> {
             workspace().ifPresent(Workspace::recover);
             showStatus();
@@ -140,7 +142,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
             @Override
             public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
-                openLocal(title, ClusterAccess.of(endpoints), actions);
+                openLocal(title, ClusterAccess.of(endpoints).withSeparator(memory.separator()), actions);
             }
 
             @Override
@@ -186,7 +188,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Shows the cluster at these addresses, which asks for nobody's name. */
     public void openRemote(List<Endpoint> endpoints) {
-        openRemote(ClusterAccess.of(endpoints));
+        openRemote(ClusterAccess.of(endpoints).withSeparator(memory.separator()));
     }
 
     /** The cluster that is shown. */

@@ -3,7 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.AppCommand.Place;
-import io.e3fx.icons.IconView;
+import io.e3fx.app.page.CommandTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -36,6 +36,7 @@ final class MenuModel {
     private final Texts texts;
     private final Consumer<AppCommand> run;
     private final Map<AppCommand, MenuItem> items = new HashMap<>();
+    private final MenuItems factory;
     private final MenuBar bar = new MenuBar();
 
     MenuModel(
@@ -43,62 +44,23 @@ final class MenuModel {
             Theme theme,
             MenuItem keepRunning,
             ObservableValue<Optional<Set<AppCommand>>> pageCommands,
+            ObservableValue<CommandTable> pageTable,
             Consumer<AppCommand> run) {
         this.texts = texts;
         this.run = run;
+        factory = new MenuItems(texts, pageTable, run);
         bar.setUseSystemMenuBar(true);
         bar.getMenus()
                 .addAll(
-                        menu(
-                                "file",
-                                List.of(
-                                        AppCommand.NEW_KEY,
-                                        AppCommand.NEW_DIRECTORY,
-                                        AppCommand.NEW_IN_ORDER,
-                                        AppCommand.FILES),
-                                List.of(AppCommand.START_LOCAL, AppCommand.NEW_LOCAL, AppCommand.CONNECT),
-                                List.of(AppCommand.CLOSE_TAB, AppCommand.PREFERENCES, AppCommand.QUIT)),
-                        menu(
-                                "editMenu",
-                                Tools.commands(Place.EDIT),
-                                List.of(
-                                        AppCommand.COPY_PATH,
-                                        AppCommand.COPY_VALUE,
-                                        AppCommand.COPY_CURL,
-                                        AppCommand.COPY_ETCDCTL,
-                                        AppCommand.COPY_HTTPIE),
-                                join(
-                                        List.of(
-                                                AppCommand.FIND,
-                                                AppCommand.REPLACE,
-                                                AppCommand.FIND_NEXT,
-                                                AppCommand.FIND_PREVIOUS,
-                                                AppCommand.GO_TO_LINE),
-                                        Tools.commands(Place.FIND)),
-                                List.of(AppCommand.WRAP)),
+                        fileMenu(),
+                        editMenu(),
                         viewMenu(theme),
+                        goMenu(),
                         clusterMenu(keepRunning),
-                        menu(
-                                "keyMenu",
-                                List.of(AppCommand.EDIT, AppCommand.SAVE, AppCommand.COMPARE, AppCommand.REVERT),
-                                List.of(AppCommand.LAY_OUT, AppCommand.MINIFY),
-                                join(
-                                        List.of(AppCommand.RENAME, AppCommand.DUPLICATE, AppCommand.TTL),
-                                        Tools.commands(Place.KEYS),
-                                        List.of(
-                                                AppCommand.MOVE_TO,
-                                                AppCommand.COPY_TO,
-                                                AppCommand.COPY_TO_OTHER_API,
-                                                AppCommand.COPY_TO_CLUSTER,
-                                                AppCommand.WRITE)),
-                                join(
-                                        List.of(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION),
-                                        Tools.commands(Place.PAST)),
-                                List.of(AppCommand.DELETE)),
-                        menu("help", List.of(AppCommand.PALETTE, AppCommand.SHORTCUTS), List.of(AppCommand.ABOUT)));
+                        keyMenu(),
+                        menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
         pageCommands.subscribe(offered -> items.forEach((command, item) -> {
             boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
-            item.setDisable(command.needsCluster() && offered.isEmpty());
             item.setVisible(
                     !isOfPage || offered.map(all -> all.contains(command)).orElse(true));
         }));
@@ -152,73 +114,132 @@ final class MenuModel {
         return bar;
     }
 
-    private Menu clusterMenu(MenuItem keepRunning) {
-        Menu cluster = menu(
-                "cluster",
-                List.of(AppCommand.START_LOCAL, AppCommand.STOP_LOCAL),
-                join(
-                        List.of(AppCommand.RECONNECT),
-                        Tools.commands(Place.CLUSTER),
-                        List.of(AppCommand.PRODUCTION, AppCommand.LOAD_SAMPLES)));
-        cluster.getItems().add(2, keepRunning);
-        return cluster;
+    private Menu fileMenu() {
+        return menu(
+                "file",
+                items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
+                items(Place.KEYS),
+                items(AppCommand.CONNECT, AppCommand.CLOSE_TAB),
+                items(AppCommand.PREFERENCES, AppCommand.QUIT));
+    }
+
+    private Menu editMenu() {
+        return menu(
+                "editMenu",
+                items(Place.EDIT),
+                List.of(
+                        item(AppCommand.COPY_PATH),
+                        item(AppCommand.COPY_VALUE),
+                        menu("copyAs", MenuItems.copyAs(this::item))),
+                items(
+                        AppCommand.FIND,
+                        AppCommand.REPLACE,
+                        AppCommand.FIND_NEXT,
+                        AppCommand.FIND_PREVIOUS,
+                        AppCommand.GO_TO_LINE),
+                items(Place.FIND));
     }
 
     private Menu viewMenu(Theme theme) {
-        Menu view = menu(
+        return menu(
                 "view",
-                join(List.of(AppCommand.KEYS_PAGE, AppCommand.CLUSTER_PAGE), Tools.commands(Place.RAIL)),
-                List.of(AppCommand.GO_TO, AppCommand.REFRESH, AppCommand.OTHER_API),
+                items(AppCommand.REFRESH, AppCommand.OTHER_API),
                 List.of(
-                        AppCommand.FOCUS_TREE,
-                        AppCommand.FOCUS_EDITOR,
-                        AppCommand.FOCUS_MEMBERS,
-                        AppCommand.FOCUS_TOOLS),
-                List.of(AppCommand.OPEN_IN_TAB, AppCommand.NEXT_TAB, AppCommand.PREVIOUS_TAB),
-                List.of(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS),
-                List.of(AppCommand.ZOOM_IN, AppCommand.ZOOM_OUT, AppCommand.ZOOM_RESET),
-                List.of());
+                        item(AppCommand.WRAP),
+                        menu("columns", items(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS))),
+                List.of(
+                        menu("zoom", items(AppCommand.ZOOM_IN, AppCommand.ZOOM_OUT, AppCommand.ZOOM_RESET)),
+                        themeMenu(theme)));
+    }
+
+    private Menu themeMenu(Theme theme) {
+        Menu menu = menu("theme");
         ToggleGroup group = new ToggleGroup();
         for (Settings.Appearance appearance : Settings.Appearance.values()) {
             RadioMenuItem item = new RadioMenuItem(texts.get("appearance." + appearance));
             item.setToggleGroup(group);
             item.setOnAction(_ -> theme.appearanceProperty().set(appearance));
             theme.appearanceProperty().subscribe(now -> item.setSelected(now == appearance));
-            view.getItems().add(item);
-        }
-        return view;
-    }
-
-    /** With a line between the groups. */
-    @SafeVarargs
-    private Menu menu(String name, List<AppCommand>... groups) {
-        Menu menu = new Menu(texts.get("menu." + name));
-        for (List<AppCommand> group : groups) {
-            if (!menu.getItems().isEmpty()) {
-                menu.getItems().add(new SeparatorMenuItem());
-            }
-            group.forEach(command -> menu.getItems().add(item(command)));
+            menu.getItems().add(item);
         }
         return menu;
     }
 
+    private Menu goMenu() {
+        return menu(
+                "go",
+                items(AppCommand.BACK, AppCommand.FORWARD, AppCommand.GO_TO),
+                Stream.concat(items(AppCommand.KEYS_PAGE, AppCommand.CLUSTER_PAGE).stream(), items(Place.RAIL).stream())
+                        .toList(),
+                items(AppCommand.OPEN_IN_TAB, AppCommand.NEXT_TAB, AppCommand.PREVIOUS_TAB),
+                List.of(menu(
+                        "focus",
+                        items(
+                                AppCommand.FOCUS_TREE,
+                                AppCommand.FOCUS_EDITOR,
+                                AppCommand.FOCUS_MEMBERS,
+                                AppCommand.FOCUS_TOOLS))));
+    }
+
+    private Menu clusterMenu(MenuItem keepRunning) {
+        return menu(
+                "cluster",
+                List.of(
+                        item(AppCommand.START_LOCAL),
+                        item(AppCommand.NEW_LOCAL),
+                        item(AppCommand.STOP_LOCAL),
+                        keepRunning),
+                items(Place.CLUSTER),
+                items(AppCommand.RECONNECT, AppCommand.PRODUCTION, AppCommand.LOAD_SAMPLES));
+    }
+
+    private Menu keyMenu() {
+        Menu value = menu(
+                "value",
+                items(AppCommand.COMPARE),
+                items(AppCommand.LAY_OUT, AppCommand.MINIFY),
+                items(AppCommand.WRITE));
+        Menu transfer = menu(
+                "transfer",
+                items(
+                        AppCommand.MOVE_TO,
+                        AppCommand.COPY_TO,
+                        AppCommand.COPY_TO_OTHER_API,
+                        AppCommand.COPY_TO_CLUSTER));
+        Menu history = menu(
+                "past", items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION), items(Place.PAST));
+        return menu(
+                "keyMenu",
+                List.of(item(AppCommand.EDIT), item(AppCommand.SAVE), item(AppCommand.REVERT), value),
+                List.of(item(AppCommand.RENAME), item(AppCommand.DUPLICATE), item(AppCommand.TTL), transfer, history),
+                items(Place.MARK),
+                items(AppCommand.DELETE));
+    }
+
+    /** A menu with separators between the groups. */
     @SafeVarargs
-    private static List<AppCommand> join(List<AppCommand>... parts) {
-        List<AppCommand> all = new ArrayList<>();
-        for (List<AppCommand> part : parts) {
-            all.addAll(part);
+    private Menu menu(String name, List<MenuItem>... groups) {
+        List<List<MenuItem>> all = new ArrayList<>();
+        for (List<MenuItem> group : groups) {
+            all.add(group);
         }
-        return all;
+        Menu menu = new Menu(texts.get("menu." + name));
+        menu.getItems().setAll(MenuItems.separated(all));
+        return menu;
+    }
+
+    private List<MenuItem> items(Place place) {
+        return Tools.commands(place).stream().map(this::item).toList();
+    }
+
+    private List<MenuItem> items(AppCommand... commands) {
+        return Stream.of(commands).map(this::item).toList();
     }
 
     private MenuItem item(AppCommand command) {
-        MenuItem item = new MenuItem(texts.get(command.text()));
-        command.icon().ifPresent(icon -> item.setGraphic(new IconView(icon)));
-        if (!items.containsKey(command)) {
-            command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
-            items.put(command, item);
-        }
-        item.setOnAction(_ -> run.accept(command));
+        MenuItem item = factory.item(command);
+        command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
+        items.put(command, item);
         return item;
     }
 }

@@ -4,26 +4,29 @@ import io.e3fx.app.fx.Dialogs;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.scene.control.Alert;
+import javafx.scene.Node;
 import javafx.scene.control.ButtonType;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Dialog;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import javafx.util.StringConverter;
 
-/** Asks for colours, size and language. What is chosen holds at once, the language from the next start on. */
+/** Edits the preferences. Each change is saved at once. */
 final class PreferencesDialog {
 
     private PreferencesDialog() {}
 
     static void show(Window owner, Theme theme, SettingsStore memory, Texts texts) {
-        Alert dialog = new Alert(Alert.AlertType.NONE);
-        dialog.initOwner(owner);
+        Dialog<ButtonType> dialog = Dialogs.create(owner);
         dialog.setTitle(texts.get("preferences.title"));
-        dialog.getButtonTypes().setAll(ButtonType.CLOSE);
+        dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
         ChoiceBox<Settings.Appearance> appearance =
                 choice("appearance", List.of(Settings.Appearance.values()), value -> texts.get("appearance." + value));
         appearance.valueProperty().bindBidirectional(theme.appearanceProperty());
@@ -34,16 +37,33 @@ final class PreferencesDialog {
                 choice("language", List.of(Settings.Language.values()), value -> texts.get("language." + value));
         language.setValue(memory.settings().preferences().language());
         language.valueProperty().subscribe((Consumer<Settings.Language>) memory::remember);
+        ChoiceBox<Character> separator = choice(
+                "separator",
+                Key.SEPARATORS.chars().mapToObj(each -> (char) each).toList(),
+                String::valueOf);
+        separator.setValue(memory.separator());
+        separator.valueProperty().subscribe((_, now) -> memory.rememberSeparator(now));
+        CheckBox keepRunning = new CheckBox(texts.get("preferences.keepRunning"));
+        keepRunning.setId("preferences-keep-running");
+        keepRunning.selectedProperty().bindBidirectional(memory.keepsClustersRunningProperty());
         VBox content = new VBox(
-                Nodes.label(texts.get("preferences.title"), "dialog-title"),
+                Dialogs.head(Icon.SETTINGS, texts.get("preferences.title")),
                 RequestDialog.field(texts.get("preferences.appearance"), appearance),
                 RequestDialog.field(texts.get("preferences.zoom"), zoom),
-                RequestDialog.field(texts.get("preferences.language"), language),
-                Nodes.label(texts.get("preferences.language.remark"), "remark"));
+                field("preferences.language", language, texts),
+                field("preferences.separator", separator, texts),
+                keepRunning);
         content.getStyleClass().add("dialog-content");
         dialog.getDialogPane().getStyleClass().add("request-dialog");
         dialog.getDialogPane().setContent(Dialogs.scrolling(content));
         dialog.show();
+        Dialogs.fit(dialog);
+    }
+
+    private static VBox field(String name, Node input, Texts texts) {
+        VBox field = RequestDialog.field(texts.get(name), input);
+        field.getChildren().add(Nodes.label(texts.get(name + ".remark"), "remark"));
+        return field;
     }
 
     private static <T> ChoiceBox<T> choice(String name, List<T> values, Function<T, String> text) {

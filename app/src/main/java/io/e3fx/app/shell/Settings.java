@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.keys.ColumnWidths;
+import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 
 /**
@@ -25,12 +26,15 @@ public record Settings(
      * @param appearance light, dark, or as the system has it
      * @param zoomPercent how large everything in the windows is
      * @param language that of the texts, from the next start on
+     * @param separator the separator of v3 keys for new connections and local clusters, one of {@link Key#SEPARATORS}
+     * @param keepsClustersRunning whether local clusters that the app starts keep running after it quits
      */
-    public record Preferences(Appearance appearance, int zoomPercent, Language language) {
+    public record Preferences(
+            Appearance appearance, int zoomPercent, Language language, char separator, boolean keepsClustersRunning) {
 
         /** What holds before anything was chosen. */
         public static Preferences defaults() {
-            return new Preferences(Appearance.SYSTEM, Theme.WHOLE_PERCENT, Language.SYSTEM);
+            return new Preferences(Appearance.SYSTEM, Theme.WHOLE_PERCENT, Language.SYSTEM, Key.SLASH, false);
         }
     }
 
@@ -97,17 +101,50 @@ public record Settings(
 
     /** With another appearance. */
     public Settings with(Appearance newAppearance) {
-        return with(new Preferences(newAppearance, preferences.zoomPercent(), preferences.language()));
+        return with(new Preferences(
+                newAppearance,
+                preferences.zoomPercent(),
+                preferences.language(),
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
     }
 
     /** With everything larger or smaller. */
     Settings withZoom(int newPercent) {
-        return with(new Preferences(preferences.appearance(), newPercent, preferences.language()));
+        return with(new Preferences(
+                preferences.appearance(),
+                newPercent,
+                preferences.language(),
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
     }
 
     /** With texts in another language. */
     Settings with(Language newLanguage) {
-        return with(new Preferences(preferences.appearance(), preferences.zoomPercent(), newLanguage));
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                newLanguage,
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings withSeparator(char newSeparator) {
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                preferences.language(),
+                newSeparator,
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings withClustersKeptRunning(boolean isKept) {
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                preferences.language(),
+                preferences.separator(),
+                isKept));
     }
 
     private Settings with(Preferences newPreferences) {

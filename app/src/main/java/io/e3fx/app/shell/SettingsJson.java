@@ -47,6 +47,8 @@ final class SettingsJson {
                 .with("appearance", settings.preferences().appearance().name())
                 .with("zoomPercent", settings.preferences().zoomPercent())
                 .with("language", settings.preferences().language().name())
+                .with("separator", String.valueOf(settings.preferences().separator()))
+                .with("keepClustersRunning", settings.preferences().keepsClustersRunning())
                 .with("wrapping", settings.wrapping().name())
                 .with("treeDivider", dividers.tree())
                 .with("detailsDivider", dividers.details())
@@ -148,7 +150,12 @@ final class SettingsJson {
                         .map(Double::intValue)
                         .filter(Theme.ZOOMS::contains)
                         .orElse(defaults.zoomPercent()),
-                text(json, "language").map(Settings.Language::valueOf).orElse(defaults.language()));
+                text(json, "language").map(Settings.Language::valueOf).orElse(defaults.language()),
+                text(json, "separator")
+                        .filter(text -> text.length() == 1 && Key.SEPARATORS.contains(text))
+                        .map(text -> text.charAt(0))
+                        .orElse(defaults.separator()),
+                json.is("keepClustersRunning"));
     }
 
     private static Settings.Dividers dividers(JsonObject json, Settings.Dividers defaults) {

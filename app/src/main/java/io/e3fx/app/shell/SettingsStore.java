@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Rectangle2D;
@@ -34,6 +36,7 @@ public final class SettingsStore {
     private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
     private final ObjectProperty<List<String>> production = new SimpleObjectProperty<>();
     private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
+    private final BooleanProperty keepsClustersRunning = new SimpleBooleanProperty();
     private volatile Settings settings;
 
     /**
@@ -50,6 +53,8 @@ public final class SettingsStore {
         connections.set(settings.clusters().connections());
         connections.subscribe(
                 now -> change(this.settings.with(this.settings.clusters().with(now))));
+        keepsClustersRunning.set(settings.preferences().keepsClustersRunning());
+        keepsClustersRunning.subscribe(now -> change(this.settings.withClustersKeptRunning(now)));
         columns.set(settings.dividers().columns());
         columns.subscribe(
                 now -> change(this.settings.with(this.settings.dividers().with(now))));
@@ -63,6 +68,20 @@ public final class SettingsStore {
     /** The settings as they are now. */
     public Settings settings() {
         return settings;
+    }
+
+    /** Whether local clusters that the app starts keep running after it quits; saved when it changes. */
+    BooleanProperty keepsClustersRunningProperty() {
+        return keepsClustersRunning;
+    }
+
+    /** The separator of v3 keys for new connections and local clusters. */
+    char separator() {
+        return settings.preferences().separator();
+    }
+
+    void rememberSeparator(char separator) {
+        change(settings.withSeparator(separator));
     }
 
     /** Keeps another appearance. */

@@ -9,6 +9,7 @@ import io.e3fx.app.leases.LeasesTool;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.members.MemberPaletteTool;
 import io.e3fx.app.members.OverviewTool;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
@@ -40,6 +41,10 @@ final class Tools {
                     (page, of) -> new SearchTool(
                             page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
             Kind.of(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
+            Kind.of(
+                    List.of(),
+                    (page, of) -> new MemberPaletteTool(
+                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
             Kind.of(
                     List.of(),
                     (page, of) -> new OverviewTool(

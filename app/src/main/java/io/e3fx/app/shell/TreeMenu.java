@@ -1,18 +1,18 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.KeyTreeView;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.keys.TreeClipboard;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.icons.IconView;
+import io.e3fx.app.page.CommandTable;
 import io.e3fx.launcher.client.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
@@ -32,10 +32,9 @@ final class TreeMenu {
     private static final KeyCombination CUT = new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
 
-    private static final KeyCombination DELETE = new KeyCodeCombination(KeyCode.DELETE);
-
     private final KeyTreeViewModel model;
-    private final Consumer<AppCommand> commands;
+    private final CommandTable commands;
+    private final MenuItems factory;
     private final TreeClipboard clipboard;
     private final Texts texts;
     private final MenuItem open;
@@ -51,12 +50,13 @@ final class TreeMenu {
             KeyTreeView tree,
             KeyTreeViewModel model,
             boolean hasDirectories,
-            Consumer<AppCommand> commands,
+            CommandTable commands,
             TreeDrops drops,
             Texts texts) {
         this.model = model;
         this.commands = commands;
         this.texts = texts;
+        factory = new MenuItems(texts, commands);
         clipboard = new TreeClipboard(model, drops);
         open = item("tree.menu.open", this::open);
         paste = item("tree.menu.paste", PASTE, clipboard::paste);
@@ -74,7 +74,7 @@ final class TreeMenu {
         MenuItem newDirectory = item(AppCommand.NEW_DIRECTORY);
         newDirectory.setVisible(hasDirectories);
         MenuItem delete = item(AppCommand.DELETE);
-        delete.setAccelerator(DELETE);
+        delete.setAccelerator(Shortcuts.DELETE);
         ContextMenu menu = new ContextMenu();
         menu.getItems()
                 .addAll(
@@ -93,38 +93,50 @@ final class TreeMenu {
                         item("tree.menu.cut", CUT, clipboard::cut),
                         item("tree.menu.copy", COPY, clipboard::copy),
                         paste,
-                        menu(
-                                "tree.menu.copyAs",
-                                item(AppCommand.COPY_PATH),
-                                item("tree.menu.copyName", clipboard::copyNames),
-                                copyValue,
-                                new SeparatorMenuItem(),
-                                item(AppCommand.COPY_CURL),
-                                item(AppCommand.COPY_ETCDCTL),
-                                item(AppCommand.COPY_HTTPIE)),
+                        copyAs(),
                         new SeparatorMenuItem(),
                         item(AppCommand.RENAME),
                         item(AppCommand.DUPLICATE),
                         item(AppCommand.TTL),
+                        history(),
                         more(),
                         new SeparatorMenuItem(),
                         delete);
         return menu;
     }
 
+    private Menu copyAs() {
+        Menu copyAs = menu("menu.copyAs");
+        copyAs.getItems().setAll(MenuItems.copyAs(this::item));
+        copyAs.getItems()
+                .addAll(
+                        new SeparatorMenuItem(),
+                        item(AppCommand.COPY_PATH),
+                        item("tree.menu.copyName", clipboard::copyNames),
+                        copyValue);
+        return copyAs;
+    }
+
+    private Menu history() {
+        Menu history =
+                menu("menu.past", item(AppCommand.HISTORY), item(AppCommand.DELETED), item(AppCommand.BROWSE_REVISION));
+        history.getItems().addAll(items(AppCommand.Place.PAST));
+        return history;
+    }
+
     private Menu more() {
-        Menu more = menu(
-                "tree.menu.more",
-                item(AppCommand.MOVE_TO),
-                item(AppCommand.COPY_TO),
-                item(AppCommand.COPY_TO_OTHER_API),
-                item(AppCommand.WRITE),
-                new SeparatorMenuItem(),
-                item(AppCommand.HISTORY),
-                item(AppCommand.DELETED),
-                item(AppCommand.BROWSE_REVISION));
-        more.getItems().addAll(items(AppCommand.Place.PAST));
-        more.getItems().addAll(new SeparatorMenuItem(), item("tree.menu.refresh", this::refresh), openAll, closeAll);
+        Menu more = menu("tree.menu.more", items(AppCommand.Place.MARK));
+        more.getItems()
+                .addAll(
+                        new SeparatorMenuItem(),
+                        item(AppCommand.MOVE_TO),
+                        item(AppCommand.COPY_TO),
+                        item(AppCommand.COPY_TO_OTHER_API),
+                        item(AppCommand.WRITE),
+                        new SeparatorMenuItem(),
+                        item("tree.menu.refresh", this::refresh),
+                        openAll,
+                        closeAll);
         return more;
     }
 
@@ -134,7 +146,8 @@ final class TreeMenu {
     }
 
     private void update() {
-        items.forEach((command, item) -> item.setDisable(denied.contains(command)));
+        items.forEach((command, item) -> item.setDisable(
+                denied.contains(command) || !commands.enabledProperty(command).get()));
         boolean isDirectory = chosenDirectory().isPresent();
         edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
         copyValue.setDisable(isDirectory);
@@ -144,8 +157,8 @@ final class TreeMenu {
     }
 
     private void pressed(KeyEvent press) {
-        if (DELETE.match(press)) {
-            commands.accept(AppCommand.DELETE);
+        if (Shortcuts.isDelete(press)) {
+            commands.run(AppCommand.DELETE);
         } else if (COPY.match(press)) {
             clipboard.copy();
         } else if (CUT.match(press)) {
@@ -162,7 +175,7 @@ final class TreeMenu {
         Optional<Key> directory = chosenDirectory();
         directory.ifPresent(model::open);
         if (directory.isEmpty()) {
-            commands.accept(AppCommand.FOCUS_EDITOR);
+            commands.run(AppCommand.FOCUS_EDITOR);
         }
     }
 
@@ -180,8 +193,7 @@ final class TreeMenu {
     }
 
     private MenuItem item(AppCommand command) {
-        MenuItem item = item(command.text(), () -> commands.accept(command));
-        command.icon().ifPresent(icon -> item.setGraphic(new IconView(icon)));
+        MenuItem item = factory.item(command);
         command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
         items.put(command, item);
         return item;

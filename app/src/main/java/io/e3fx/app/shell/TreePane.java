@@ -12,6 +12,7 @@ import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.keys.Selection;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeyCounts;
@@ -44,7 +45,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final KeyTreeViewModel model;
     private final ApiVersion api;
     private final Texts texts;
-    private final Consumer<AppCommand> commands;
+    private final CommandTable commands;
     private final KeyTreeView tree;
     private final CustomTextField filter = new CustomTextField();
     private final EmptyState empty = new EmptyState();
@@ -58,7 +59,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     TreePane(
             ShownCluster cluster,
             ObservableValue<KeyCounts> counts,
-            Consumer<AppCommand> commands,
+            CommandTable commands,
             Consumer<String> find,
             TreeDrops drops,
             PageContext context) {
@@ -70,11 +71,11 @@ final class TreePane extends BorderPane implements AutoCloseable {
         setMinWidth(200);
         tree = new KeyTreeView(model, texts, context.clock());
         tree.setDrops(drops);
-        tree.setOpener(_ -> commands.accept(AppCommand.OPEN_IN_TAB));
+        tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
         menu = new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
         buildFilter(find);
-        Runnable switchKeyspace = () -> commands.accept(AppCommand.OTHER_API);
+        Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
@@ -98,7 +99,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         chosen.setMaxWidth(Double.MAX_VALUE);
         setBottom(chosen);
         subscriptions.add(model.selectionProperty().subscribe(this::showChosen));
-        firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.accept(AppCommand.NEW_KEY));
+        firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY));
         showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
         showOther.setId("show-other-api");
         empty.say(
@@ -107,7 +108,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 "",
                 showOther,
                 firstKey,
-                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.accept(AppCommand.LOAD_SAMPLES)));
+                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
         subscriptions.add(counts.subscribe(this::explainEmpty));
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
@@ -228,6 +229,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     private Button button(Icon icon, String name, AppCommand command) {
-        return Nodes.iconButton(icon, texts.get(name), () -> commands.accept(command));
+        return Nodes.iconButton(icon, texts.get(name), () -> commands.run(command));
     }
 }

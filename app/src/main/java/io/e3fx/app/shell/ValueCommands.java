@@ -22,8 +22,9 @@ final class ValueCommands {
                 .on(AppCommand.GO_TO_LINE, value(editor, ValuePane::goToLine))
                 .on(AppCommand.LAY_OUT, value(editor, ValuePane::layOut))
                 .on(AppCommand.MINIFY, value(editor, ValuePane::minify))
-                .on(
+                .toggle(
                         AppCommand.WRAP,
+                        choices.wrapsProperty(),
                         () -> choices.wrapsProperty()
                                 .set(!choices.wrapsProperty().get()));
     }

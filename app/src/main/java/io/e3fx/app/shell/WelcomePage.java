@@ -40,8 +40,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Ways to a cluster. */
     interface Connecting extends ConnectionsView.Actions {
-        /** Shows the cluster, which has answered. */
-        void open(ClusterAccess access);
+        /** Shows a cluster of which only the address was entered, with the default separator. */
+        void openNew(ClusterAccess access);
 
         /** Looks step by step why there is no connection. */
         void check(String addresses);
@@ -270,6 +270,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private void answered(String text, Optional<ClusterAccess> found) {
         connect.setDisable(false);
         connect.setText(context.texts().get("connect.action"));
-        found.ifPresentOrElse(connecting::open, () -> connecting.check(text));
+        found.ifPresentOrElse(connecting::openNew, () -> connecting.check(text));
     }
 }

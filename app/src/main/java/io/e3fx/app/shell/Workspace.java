@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.editor.DetailsView;
 import io.e3fx.app.editor.EditorViewModel;
+import io.e3fx.app.editor.RecentHistoryPane;
 import io.e3fx.app.editor.TtlPane;
 import io.e3fx.app.editor.TtlViewModel;
 import io.e3fx.app.fx.Nodes;
@@ -69,6 +70,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final ToolPanes panes;
     private final List<Tool> tools;
     private final OperationCommands operations;
+    private final KeyCommands keyCommands;
     private final TabCommands tabs;
     private final ObservableValue<KeyCounts> counts;
     private final CommandTable commands = new CommandTable();
@@ -91,7 +93,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host);
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
+        keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
         stale = new StaleBanner(
                 cluster.memberActions(),
                 cluster.session()::reconnect,
@@ -100,16 +102,19 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.REFRESH),
                 context);
         recovery = new ConnectionRecovery(page, host::showOtherCluster);
-        treePane = new TreePane(cluster, counts, commands::run, keyCommands::find, operations, context);
+        treePane = new TreePane(cluster, counts, commands, keyCommands::find, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
         detailsView = new DetailsView(
                 cluster.editor(),
-                keyCommands,
-                context.texts(),
+                texts,
                 ttlPane(context),
+                cluster.session()
+                        .pastRevisions()
+                        .map(revisions -> new RecentHistoryPane(
+                                revisions, context.background(), texts, () -> commands.run(AppCommand.HISTORY))),
                 cluster.session().access(),
-                cluster::requestText,
+                MenuItems.copyAs(new MenuItems(texts, commands)::item),
                 context.background().mailbox());
         membersView =
                 new MembersView(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
@@ -124,6 +129,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         panes.addBanner(stale.banner());
         tools = Tools.of(page, cluster);
         tools.forEach(tool -> tool.addTo(commands, panes));
+        commands.offer(panes::paletteActions);
         setTop(safeguard.marks());
         setCenter(panes);
         keyCommands.register(commands);
@@ -183,6 +189,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** Does what the command stands for on this page; false if that is nothing. */
     public boolean run(AppCommand command) {
         return commands.run(command);
+    }
+
+    CommandTable commands() {
+        return commands;
+    }
+
+    /** Shows the key or directory at a typed path. */
+    void openKey(String path) {
+        keyCommands.find(path);
+        commands.run(AppCommand.FOCUS_TREE);
     }
 
     /** Closes the tab of the key that is shown; false if none is open. */
@@ -270,9 +286,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         center.edit();
                     }
                 })
-                .on(AppCommand.PRODUCTION, this::toggleProduction)
+                .toggle(AppCommand.PRODUCTION, safeguard.productionProperty(), this::toggleProduction)
                 .on(AppCommand.SAVE, editor()::save)
-                .on(AppCommand.COMPARE, center::toggleComparison)
+                .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
                 .on(AppCommand.OTHER_API, host::showOtherApi)
                 .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
@@ -290,7 +306,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private static boolean actsOnKeys(AppCommand command) {
         return switch (command.place()) {
             case WINDOW, RAIL, CLUSTER, EDIT -> false;
-            case FIND, KEYS, PAST -> true;
+            case FIND, KEYS, PAST, MARK -> true;
             case PAGE -> !FOR_EVERY_PAGE.contains(command);
         };
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.tabs;
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
@@ -20,6 +21,7 @@ import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.HBox;
@@ -182,7 +184,10 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     }
 
     private void pressed(KeyEvent press) {
-        switch (press.getCode()) {
+        if (press.isAltDown()) {
+            return;
+        }
+        switch (Shortcuts.isDelete(press) ? KeyCode.DELETE : press.getCode()) {
             case LEFT -> model.previous();
             case RIGHT -> model.next();
             case ENTER, SPACE -> host.focusContent();

@@ -57,6 +57,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
                 .on(AppCommand.NEXT_TAB, tabs::next)
                 .on(AppCommand.PREVIOUS_TAB, tabs::previous);
         page.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        view.getChildren().addAll(0, new KeyNavigation(cluster.keys()).register(table, page, texts));
     }
 
     /** Closes the tab that is shown; false if none is. */

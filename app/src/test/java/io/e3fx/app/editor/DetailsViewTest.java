@@ -10,13 +10,12 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.ProblemTexts;
-import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.stage.Stage;
@@ -26,7 +25,7 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
-class DetailsViewTest implements EditorActions {
+class DetailsViewTest {
 
     private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:2379");
 
@@ -44,8 +43,8 @@ class DetailsViewTest implements EditorActions {
                 new ProblemTexts(texts::get),
                 () -> Instant.EPOCH);
         ClusterAccess access = ClusterAccess.of(List.of(MEMBER)).with(ApiVersion.V3);
-        DetailsView view = new DetailsView(
-                model, this, texts, ttl, access, () -> RequestText.to(access, MEMBER), background.mailbox());
+        DetailsView view =
+                new DetailsView(model, texts, ttl, Optional.empty(), access, List.of(), background.mailbox());
         Scene scene = new Scene(view, 190, 700);
         scene.getStylesheets()
                 .add(DetailsViewTest.class
@@ -59,26 +58,16 @@ class DetailsViewTest implements EditorActions {
     void aRevisionAfterBillionsOfWritesIsWhole(FxRobot robot) {
         keys.countFrom(9_876_543_209L);
         keys.put("/k", "v");
-        robot.interact(() -> model.choose(java.util.Optional.of(Key.of("/k"))));
+        robot.interact(() -> model.choose(Optional.of(Key.of("/k"))));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
     }
 
-    @Override
-    public void open(Key path) {}
-
-    @Override
-    public void delete(KeyNode node) {}
-
-    @Override
-    public boolean keepsHistory() {
-        return false;
+    @Test
+    void whitespaceInAKeyIsVisible(FxRobot robot) {
+        keys.put("/k ", "v");
+        robot.interact(() -> model.choose(Optional.of(Key.of("/k "))));
+        assertThat(robot.lookup("#exact-key").queryAs(Label.class).getText()).isEqualTo("\"/k \"");
     }
-
-    @Override
-    public void bringBack(Key path) {}
-
-    @Override
-    public void copy(String text, String what) {}
 }

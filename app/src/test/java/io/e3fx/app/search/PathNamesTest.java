@@ -7,6 +7,8 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PathNamesTest {
@@ -44,5 +46,17 @@ class PathNamesTest {
             keys.put("/many/" + number, "");
         }
         assertThat(names.beginning("/many/")).hasSize(PathNames.MOST);
+    }
+
+    @Test
+    void thePaletteLooksUpOnlyPathsAndOnlyTheStartOfALargeDirectory() {
+        for (int number = 0; number < PathNames.MAX_LISTED; number++) {
+            keys.put("/many/a" + number, "");
+        }
+        keys.put("/many/z", "");
+        assertThat(names.matching("many", Key.ROOT, List.of(Key.of("/how-many"))))
+                .containsExactly("/how-many");
+        assertThat(names.matching("/many/a1999", Key.ROOT, List.of())).containsExactly("/many/a1999");
+        assertThat(names.matching("/many/z", Key.ROOT, List.of())).isEmpty();
     }
 }

@@ -30,8 +30,11 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -61,6 +64,7 @@ class MainWindowTest {
     private LocalClusters clusters;
     private LocalViewModel local;
     private Theme theme;
+    private SettingsStore memory;
     private MainWindow window;
 
     /** On a stage of its own: a size that is given to the shared one stays for the tests behind. */
@@ -80,7 +84,7 @@ class MainWindowTest {
         theme = new Theme(Settings.Appearance.LIGHT);
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
         local = clusters.usual();
-        SettingsStore memory = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
+        memory = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
         window = new MainWindow(stage, clusters, theme, memory, context);
         stage.setWidth(1000);
         stage.setHeight(640);
@@ -192,12 +196,39 @@ class MainWindowTest {
         await(() -> robot.lookup("#preferences-language").tryQuery().isPresent());
         robot.interact(() -> {
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
+            // GTK sometimes collapses a dialog that is not resizable.
+            assertThat(((Stage) Window.getWindows().getLast()).isResizable()).isTrue();
             choose(robot, "#preferences-language", Settings.Language.CHINESE);
             choose(robot, "#preferences-appearance", Settings.Appearance.DARK);
             choose(robot, "#preferences-zoom", 150);
+            choose(robot, "#preferences-separator", ':');
+            robot.lookup("#preferences-keep-running").queryAs(CheckBox.class).fire();
         });
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
-        await(() -> saved().equals(new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE)));
+        await(() -> saved().equals(
+                        new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true)));
+    }
+
+    @Test
+    void aLocalClusterFollowsThePreferences(FxRobot robot) throws Exception {
+        robot.interact(() -> {
+            memory.keepsClustersRunningProperty().set(true);
+            memory.rememberSeparator(':');
+            robot.lookup("#start-local").queryButton().fire();
+        });
+        await(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
+        assertThat(window.workspace().orElseThrow().cluster().session().access().separator())
+                .isEqualTo(':');
+        robot.interact(() -> memory.keepsClustersRunningProperty().set(false));
+        await(() -> !local.keptRunningProperty().get());
+    }
+
+    @Test
+    void everyMenuIsShort(FxRobot robot) {
+        assertThat(robot.lookup(".menu-bar").queryAs(MenuBar.class).getMenus())
+                .allSatisfy(menu -> assertThat(menu.getItems())
+                        .filteredOn(item -> !(item instanceof SeparatorMenuItem))
+                        .hasSizeLessThanOrEqualTo(16));
     }
 
     private Settings.Preferences saved() {
@@ -209,9 +240,9 @@ class MainWindowTest {
         choice.setValue(value);
     }
 
-    private static List<MenuCommand> palette(FxRobot robot) {
+    private static List<PaletteEntry> palette(FxRobot robot) {
         return List.copyOf(
-                robot.lookup("#palette-list").<MenuCommand>queryListView().getItems());
+                robot.lookup("#palette-list").<PaletteEntry>queryListView().getItems());
     }
 
     private static Bounds bounds(FxRobot robot, String query) {

@@ -80,7 +80,7 @@ class SettingsFileTest {
     @Test
     void whatWasSavedIsLoaded() throws IOException {
         Settings settings = new Settings(
-                new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE),
+                new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true),
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
                 new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS),
                 Settings.Wrapping.OFF,
@@ -176,7 +176,8 @@ class SettingsFileTest {
         assertThat(new SettingsFile(folder).load())
                 .isEqualTo(new SettingsFile.Loaded(
                         new Settings(
-                                new Settings.Preferences(Settings.Appearance.DARK, 100, Settings.Language.SYSTEM),
+                                new Settings.Preferences(
+                                        Settings.Appearance.DARK, 100, Settings.Language.SYSTEM, '/', false),
                                 Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
                                 new Settings.Dividers(
                                         0.25, 0.75, 0.5, new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5))),

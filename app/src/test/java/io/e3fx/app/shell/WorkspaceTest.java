@@ -107,7 +107,12 @@ class WorkspaceTest {
     @Test
     void everyCommandThatNeedsAClusterDoesSomethingOnItsPage() {
         MenuModel menu = new MenuModel(
-                workspace.texts(), theme, new MenuItem(), new SimpleObjectProperty<>(Optional.empty()), _ -> {});
+                workspace.texts(),
+                theme,
+                new MenuItem(),
+                new SimpleObjectProperty<>(Optional.empty()),
+                new SimpleObjectProperty<>(),
+                _ -> {});
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
         needed.remove(AppCommand.CLOSE_TAB);

@@ -3,20 +3,22 @@ package io.e3fx.app.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.e3fx.app.page.PaletteAction;
 import java.util.List;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import org.junit.jupiter.api.Test;
 
-class MenuCommandTest {
+class PaletteEntryTest {
 
-    private static final List<MenuCommand> COMMANDS = MenuCommand.of(List.of(
-            menu("_File", "Copy path", "New key", "Start"), menu("\u952e(_K)", "Start", "Key of the other API")));
+    private static final List<PaletteEntry> COMMANDS = PaletteEntry.of(
+            List.of(menu("_File", "Copy path", "New key", "Start"), menu("\u952e(_K)", "Key of the other API")),
+            List.of(new PaletteAction("Page", "Start", () -> {})));
 
     @Test
     void eachCommandIsListedOnceWithItsMenuAsPeopleReadIt() {
         assertThat(COMMANDS)
-                .extracting(MenuCommand::menu, MenuCommand::title)
+                .extracting(PaletteEntry::group, PaletteEntry::title)
                 .containsExactly(
                         tuple("File", "Copy path"),
                         tuple("File", "New key"),
@@ -32,9 +34,22 @@ class MenuCommandTest {
         assertThat(titles("key path")).isEmpty();
     }
 
+    @Test
+    void submenusAndOfferedActionsAreSearched() {
+        Menu edit = new Menu("Edit", null, menu("Copy as", "etcdctl"));
+        List<PaletteEntry> entries =
+                PaletteEntry.of(List.of(edit), List.of(new PaletteAction("Member", "etcd2: Kill", () -> {})));
+        assertThat(PaletteEntry.matching(entries, "copy as etcdctl"))
+                .extracting(PaletteEntry::title)
+                .containsExactly("etcdctl");
+        assertThat(PaletteEntry.matching(entries, "kill etcd2"))
+                .extracting(PaletteEntry::title)
+                .containsExactly("etcd2: Kill");
+    }
+
     private static List<String> titles(String typed) {
-        return MenuCommand.matching(COMMANDS, typed).stream()
-                .map(MenuCommand::title)
+        return PaletteEntry.matching(COMMANDS, typed).stream()
+                .map(PaletteEntry::title)
                 .toList();
     }
 

@@ -1,0 +1,10 @@
+package io.e3fx.app.page;
+
+/**
+ * An action that the command palette offers without a menu item, such as killing one member.
+ *
+ * @param group where the action belongs; shown after the title, and searched like it
+ * @param title what it does
+ * @param run performs it, with the same confirmations as its button
+ */
+public record PaletteAction(String group, String title, Runnable run) {}

@@ -1,0 +1,83 @@
+package io.e3fx.app.shell;
+
+import io.e3fx.app.page.PaletteAction;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.input.KeyCombination;
+
+/**
+ * One line of the command palette.
+ *
+ * @param group the menu or page that it belongs to
+ * @param keys its shortcut for display, or empty
+ * @param isChecked whether it is a toggle that is on
+ */
+record PaletteEntry(String group, String title, String keys, boolean isEnabled, boolean isChecked, Runnable run) {
+
+    /** The letter that opens a menu: {@code _File}, or {@code 文件(_F)}. */
+    private static final Pattern MNEMONIC = Pattern.compile("\\(_.\\)|_");
+
+    static PaletteEntry of(PaletteAction action) {
+        return new PaletteEntry(action.group(), action.title(), "", true, false, action.run());
+    }
+
+    /** The visible items of the menus and their submenus, then the actions that no enabled item has the title of. */
+    static List<PaletteEntry> of(List<Menu> menus, List<PaletteAction> actions) {
+        List<PaletteEntry> entries = new ArrayList<>();
+        menus.forEach(menu -> collect(menu, MNEMONIC.matcher(menu.getText()).replaceAll(""), entries));
+        Set<String> titles = entries.stream()
+                .filter(PaletteEntry::isEnabled)
+                .map(PaletteEntry::title)
+                .collect(Collectors.toSet());
+        actions.stream()
+                .filter(action -> !titles.contains(action.title()))
+                .map(PaletteEntry::of)
+                .forEach(entries::add);
+        return entries;
+    }
+
+    private static void collect(Menu menu, String group, List<PaletteEntry> entries) {
+        for (MenuItem item : menu.getItems()) {
+            if (item instanceof Menu submenu) {
+                collect(submenu, group + " \u203a " + submenu.getText(), entries);
+            } else if (item.getText() != null && item.isVisible()) {
+                KeyCombination accelerator = item.getAccelerator();
+                boolean isChecked = (item instanceof CheckMenuItem check && check.isSelected())
+                        || (item instanceof RadioMenuItem radio && radio.isSelected());
+                entries.add(new PaletteEntry(
+                        group,
+                        item.getText(),
+                        accelerator == null ? "" : accelerator.getDisplayText(),
+                        !item.isDisable(),
+                        isChecked,
+                        item::fire));
+            }
+        }
+    }
+
+    /** The entries that contain every typed word; first those whose title begins with the text, then contains it. */
+    static List<PaletteEntry> matching(List<PaletteEntry> entries, String typed) {
+        String wanted = typed.strip().toLowerCase(Locale.ROOT);
+        List<String> words = List.of(wanted.split("\\s+"));
+        return entries.stream()
+                .filter(entry -> words.stream().allMatch(entry.text()::contains))
+                .sorted(Comparator.comparing(
+                                (PaletteEntry entry) -> !entry.text().startsWith(wanted))
+                        .thenComparing(
+                                entry -> !entry.title().toLowerCase(Locale.ROOT).contains(wanted)))
+                .toList();
+    }
+
+    private String text() {
+        return String.join(" ", title, group, keys).toLowerCase(Locale.ROOT);
+    }
+}

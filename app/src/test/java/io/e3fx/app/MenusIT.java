@@ -1,0 +1,133 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.search.SearchTool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.testfx.framework.junit5.Start;
+
+/** The menus, the palette, the details and dialogs of a window that is connected to a member. */
+class MenusIT extends V3Window {
+
+    @Start
+    void start(Stage stage) throws IOException {
+        open(stage);
+    }
+
+    @Override
+    OneMember member(Path folder) throws IOException {
+        return OneMember.ofOurs(folder);
+    }
+
+    @Test
+    void escapeClosesTheHistoryWhereverTheFocusIs() {
+        put("/app/a", "first");
+        put("/app/a", "second");
+        put("/app/gone", "");
+        ask("deleterange", "{\"key\":\"L2FwcC9nb25l\"}");
+        connect();
+        driver.reveal("/app/a");
+        for (AppCommand command : List.of(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION)) {
+            for (int stop = 0, stops = 1; stop < stops; stop++) {
+                driver.choose(command);
+                driver.await(
+                        "the content",
+                        () -> Stream.of("#history-browse", "#deleted-keys .list-cell:filled", "#revision-tree")
+                                .anyMatch(driver::isUsable));
+                Stage dialog = Screenshots.windows().getLast();
+                List<Node> controls = FxExtension.onFx(() -> dialog.getScene().getRoot().lookupAll("*").stream()
+                        .filter(node -> node.isFocusTraversable() && Driver.isShown(node) && !node.isDisabled())
+                        .toList());
+                stops = controls.size();
+                Node control = controls.get(Math.min(stop, stops - 1));
+                driver.robot().interact(control::requestFocus);
+                driver.press(KeyCode.ESCAPE);
+                driver.await(command.name() + " closes from " + control, () -> !dialog.isShowing());
+            }
+        }
+    }
+
+    @Test
+    void keysAreVisitedInspectedCopiedMarkedAndDeleted() {
+        put("/app/alpha", "first");
+        put("/app/alpha", "second");
+        put("/app/beta", "other");
+        connect();
+        driver.reveal("/app/beta");
+        driver.await("the loaded keys", () -> driver.isInTree("/app/alpha"));
+        runInPalette("alph", "/app/alpha");
+        driver.await("the history", () -> driver.shows("Version 1, revision 2") && driver.shows("first"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        MenuButton copyAs = driver.robot().lookup("#copy-as").queryAs(MenuButton.class);
+        driver.robot().interact(copyAs.getItems().getFirst()::fire);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("etcdctl", "get", "/app/alpha");
+        driver.robot().interact(copyAs.getItems().get(1)::fire);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("txn", "second");
+        assertThat(copyAs.getItems().get(2).isDisable()).isTrue();
+
+        CheckMenuItem bookmark = (CheckMenuItem) driver.menuItem(SearchTool.BOOKMARK);
+        driver.press(KeyCode.SHORTCUT, KeyCode.B);
+        driver.await("the check mark", bookmark::isSelected);
+        driver.press(KeyCode.ALT, KeyCode.LEFT);
+        driver.await("the key before", () -> driver.value().equals("other") && !bookmark.isSelected());
+        driver.click("#go-forward");
+        driver.await("the key after", () -> driver.value().equals("second") && bookmark.isSelected());
+        assertThat(driver.menuItem(AppCommand.FORWARD).isDisable()).isTrue();
+
+        driver.choose(AppCommand.FOCUS_TREE);
+        // The headless robot has no Command key.
+        Node tree = driver.robot().lookup("#key-tree").query();
+        driver.robot()
+                .interact(() -> tree.fireEvent(
+                        new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.BACK_SPACE, false, false, false, true)));
+        driver.click("#dialog-action");
+        driver.await("the deletion", () -> !driver.isInTree("/app/alpha"));
+    }
+
+    @Test
+    void defragmentingProductionIsNotCalledAChangeOfKeys() {
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        driver.await("the check mark", ((CheckMenuItem) driver.menuItem(AppCommand.PRODUCTION))::isSelected);
+        runInPalette("defrag", Texts.load().get("maintenance.DEFRAGMENT.title"));
+        driver.click("#dialog-action");
+        driver.await("the confirmation", () -> driver.hasFocus("#production-word"));
+        assertThat(Screenshots.windows().getLast().getTitle())
+                .contains("production")
+                .doesNotContain("keys");
+    }
+
+    private void runInPalette(String typed, String firstTitle) {
+        driver.choose(AppCommand.PALETTE);
+        driver.type(typed);
+        driver.await(
+                firstTitle,
+                () ->
+                        driver
+                                .robot()
+                                .lookup("#palette-list .list-cell:selected .palette-title")
+                                .queryAllAs(Label.class)
+                                .stream()
+                                .anyMatch(title ->
+                                        Driver.isShown(title) && title.getText().equals(firstTitle)));
+        driver.press(KeyCode.ENTER);
+    }
+}

@@ -1,0 +1,82 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ProblemTextsTest {
+
+    /** A later sentence that begins with an instruction. */
+    private static final Pattern NEXT_STEP = Pattern.compile(
+            "\\. (Check|Connect|Correct|Create|Delete|Enter|Give|Grant|Promote|Reconnect|Refresh|Replace|Retry|Select|Send|Sign in|Split|Start|Use|Wait|Write)\\b");
+
+    private final Texts texts = Texts.load();
+    private final ProblemTexts sentences = new ProblemTexts(texts::get);
+
+    static List<String> errors() throws IOException {
+        try (InputStream in = ProblemTextsTest.class.getResourceAsStream("/etcd-errors.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void everyErrorOfEtcdHasASpecificNextStep() throws IOException {
+        assertThat(errors())
+                .hasSizeGreaterThan(90)
+                .allSatisfy(line -> assertThat(sentence(line))
+                        .containsPattern(NEXT_STEP)
+                        .doesNotContain(texts.get(NextStep.READ_LOG.text())));
+    }
+
+    @Test
+    void theMostSpecificPhraseSelectsTheStep() {
+        assertThat(NextStep.of("etcdserver: can only promote a learner member")).contains(NextStep.CHECK_MEMBERS);
+        assertThat(NextStep.of("etcdserver: can only promote a learner member which is in sync with leader"))
+                .contains(NextStep.AWAIT_LEARNER);
+        assertThat(NextStep.of("etcdserver: lease already exists")).contains(NextStep.OTHER_LEASE_ID);
+    }
+
+    @Test
+    void anUnknownErrorIsQuotedWithAGeneralStep() {
+        assertThat(sentence("etcdserver: something new"))
+                .contains("etcdserver: something new")
+                .endsWith(texts.get(NextStep.READ_LOG.text()));
+    }
+
+    @Test
+    void aLearnerIsNotReportedAsDown() {
+        assertThat(sentences.apply(
+                        new Problem.Unreachable("http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
+                .contains("voting member");
+        assertThat(sentences.apply(new Problem.Unreachable("connection refused")))
+                .isEqualTo(texts.get("problem.unreachable"));
+    }
+
+    /** The client gives v3 errors of authentication the v2 code for it. */
+    private String sentence(String line) {
+        OptionalInt code = OptionalInt.empty();
+        if (Character.isDigit(line.charAt(0))) {
+            code = OptionalInt.of(Integer.parseInt(line.substring(0, 3)));
+        } else if (Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
+                .anyMatch(line::contains)) {
+            code = OptionalInt.of(ErrorCode.UNAUTHORIZED);
+        }
+        return sentences.apply(new Problem.Refused(
+                new EtcdError(400, code, line.replaceFirst("^\\d+ ", ""), Optional.of("/a"), OptionalLong.empty())));
+    }
+}

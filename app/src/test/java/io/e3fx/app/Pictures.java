@@ -114,12 +114,11 @@ class Pictures {
         menus();
         experiments();
         home();
-        failover();
         troubles();
         assertThat(screenshots.problems()).isEmpty();
     }
 
-    /** Only the README's picture of a failover. */
+    /** The README's picture of a failover. */
     @Test
     void ofAFailover() throws Exception {
         fire("#start-local");
@@ -137,11 +136,11 @@ class Pictures {
                 START,
                 () -> members.clusterProperty().get().upCount() == 3
                         && members.clusterProperty().get().leader().isPresent());
-        writeFor(Duration.ofSeconds(25));
+        writeFor(Duration.ofSeconds(35));
         String leader = FxExtension.onFx(
                 () -> members.clusterProperty().get().leader().orElseThrow().name());
         driver.robot().interact(() -> members.kill(leader));
-        writeFor(Duration.ofSeconds(12));
+        writeFor(Duration.ofSeconds(8));
         driver.robot().interact(() -> members.start(leader));
         writeFor(Duration.ofSeconds(18));
         driver.await("it is back", START, () -> members.clusterProperty().get().upCount() == 3);

@@ -102,13 +102,19 @@ class TimelineBenchmark {
         try (V3Client client =
                 new V3Client(driver.workspace().cluster().session().access().endpoints(), ClientOptions.defaults())) {
             Duration step = LOAD.dividedBy(STEPS);
+            long compacted = 1;
             for (int i = 0; i < STEPS; i++) {
                 boolean isShown = i % 2 == 0;
                 driver.open(isShown ? "timeline" : "keys");
                 long drawsBefore = FxExtension.onFx(chart::drawCount);
+                long revision = client.confirm().etcdIndex().orElseThrow();
                 double perSecond = write(client, step);
                 long draws = FxExtension.onFx(chart::drawCount) - drawsBefore;
-                client.maintenance().compact(client.confirm().etcdIndex().orElseThrow() - EVENTS_PER_SECOND);
+                // Keeps the members within their quota, without overtaking the watch.
+                if (revision > compacted) {
+                    client.maintenance().compact(revision);
+                    compacted = revision;
+                }
                 System.out.printf(
                         "%6d  %-8s  %8.0f  %5d  %18.1f  %16d%n",
                         step.multipliedBy(i + 1L).toSeconds(),

@@ -5,6 +5,7 @@ import io.e3fx.app.timeline.Palette.Ink;
 import io.e3fx.app.timeline.TimelineEvent.Elected;
 import io.e3fx.app.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.timeline.Track.Span;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -15,6 +16,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
     private static final double LANE_EM = 2.3;
     private static final double BAR_EM = 1.9;
     private static final double AXIS_EM = 1.8;
+    private static final double GAP_LABEL_EM = 16;
 
     static double height(History history, double em) {
         return (HEADER_EM + (history.lanes().size() + 1) * LANE_EM + AXIS_EM) * em;
@@ -22,19 +24,23 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
 
     void paint() {
         double em = pen.em();
-        double top = HEADER_EM * em;
-        for (Lane lane : history.lanes()) {
-            background(lane.name(), top);
-            for (Span<Role> span : lane.roles().since(axis.from())) {
-                role(span, top);
+        List<Lane> lanes = history.lanes();
+        for (int i = 0; i < lanes.size(); i++) {
+            background(lanes.get(i).name(), top(i));
+            for (Span<Role> span : lanes.get(i).roles().since(axis.from())) {
+                bar(fill(span.value()), span.from(), span.to(), top(i));
             }
-            faults(lane, top);
-            top += LANE_EM * em;
         }
-        background(texts.get("writes"), top);
-        writes(top);
-        top += LANE_EM * em;
-        elections(top);
+        elections(top(lanes.size()));
+        for (int i = 0; i < lanes.size(); i++) {
+            for (Span<Role> span : lanes.get(i).roles().since(axis.from())) {
+                label(fill(span.value()), texts.role(span.value()), span, top(i));
+            }
+            faults(lanes.get(i), top(i));
+        }
+        background(texts.get("writes"), top(lanes.size()));
+        writes(top(lanes.size()));
+        double top = top(lanes.size() + 1);
         for (Instant tick : axis.ticks(7 * em)) {
             String label = TimelineTexts.time(tick);
             double left = axis.x(tick) - pen.width(label) / 2;
@@ -51,15 +57,17 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         pen.hatch(axis.left(), top, axis.right(), height);
     }
 
-    private void role(Span<Role> span, double top) {
-        Ink fill = switch (span.value()) {
+    private double top(int lane) {
+        return (HEADER_EM + lane * LANE_EM) * pen.em();
+    }
+
+    private static Ink fill(Role role) {
+        return switch (role) {
             case LEADER -> Ink.LEADER;
             case FOLLOWER, LEARNER, UP -> Ink.FOLLOWER;
             case NO_LEADER, ISOLATED, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
             case UNREACHABLE, STOPPED -> Ink.DANGER_FILL;
         };
-        bar(fill, span.from(), span.to(), top);
-        label(fill == Ink.LEADER ? Ink.ON_LEADER : Ink.TEXT, texts.role(span.value()), span, top);
     }
 
     /** A fault is a frame around the roles, with its name at the right end. */
@@ -93,12 +101,20 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
     }
 
     private void writes(double top) {
+        String acknowledged = texts.get("writes.acknowledged");
+        double height = BAR_EM * pen.em();
         for (Span<Boolean> span : history.writes().since(axis.from())) {
-            bar(Ink.WRITES, span.from(), span.to(), top);
-            label(Ink.TEXT, texts.get("writes.acknowledged"), span, top);
+            if (Duration.between(span.from(), span.to()).compareTo(ProbeSchedule.SHOWN) < 0) {
+                // Rare probes merge in a long range, and must not look like continuous ones.
+                pen.fill(Ink.WRITES, axis.x(span.from()), top + 0.7 * height, 1, 0.3 * height);
+            } else {
+                bar(Ink.WRITES, span.from(), span.to(), top);
+            }
+            if (axis.x(span.to()) - axis.x(span.from()) > GAP_LABEL_EM * pen.em() + pen.width(acknowledged)) {
+                label(Ink.WRITES, acknowledged, span, top);
+            }
         }
         double labelledFrom = axis.right();
-        double height = BAR_EM * pen.em();
         List<WriteGap> gaps = history.gaps().stream()
                 .filter(gap -> gap.until().isAfter(axis.from()))
                 .toList();
@@ -128,7 +144,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         for (TimelineEvent event : history.events()) {
             if (event instanceof Elected elected && elected.at().isAfter(axis.from())) {
                 double x = axis.x(elected.at());
-                pen.fill(Ink.TEXT, x, 0.3 * em, 1, bottom - (0.3 + LANE_EM) * em);
+                pen.fill(Ink.TEXT, x, 0.3 * em, 1, bottom - 0.3 * em);
                 String label = elected.term().isPresent()
                         ? texts.get("term", elected.term().getAsLong())
                         : texts.get("election");
@@ -145,11 +161,14 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         pen.fill(ink, axis.x(from), top, axis.x(to) - axis.x(from), BAR_EM * pen.em());
     }
 
-    private void label(Ink ink, String text, Span<?> span, double top) {
+    /** Covers the line of an election, which would strike through the text. */
+    private void label(Ink fill, String text, Span<?> span, double top) {
         double em = pen.em();
         double width = axis.x(span.to()) - axis.x(span.from());
         if (width > 2 * em && width >= pen.width(text) + em) {
-            pen.text(ink, text, axis.x(span.from()) + em / 2, top + BAR_EM * em / 2);
+            double left = axis.x(span.from()) + em / 2;
+            pen.fill(fill, left, top + 0.3 * em, pen.width(text), (BAR_EM - 0.6) * em);
+            pen.text(fill == Ink.LEADER ? Ink.ON_LEADER : Ink.TEXT, text, left, top + BAR_EM * em / 2);
         }
     }
 }

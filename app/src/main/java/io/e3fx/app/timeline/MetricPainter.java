@@ -34,9 +34,9 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
         }
     }
 
-    /** The smallest of 1, 2 or 5 times a power of ten that is not less than the value, and at least 1. */
-    static double roundUp(double value) {
-        double power = Math.pow(10, Math.floor(Math.log10(Math.max(1, value))));
+    /** The smallest of 1, 2 or 5 times a power of ten that is not less than the value, and at least 10, so that jitter stays small. */
+    private static double roundUp(double value) {
+        double power = Math.pow(10, Math.floor(Math.log10(Math.max(10, value))));
         return power * (value <= power ? 1 : value <= 2 * power ? 2 : value <= 5 * power ? 5 : 10);
     }
 

@@ -106,27 +106,28 @@ public final class ConnectionsJson {
     /** One of them; what is empty is left out. */
     public static JsonObject json(Connection connection) {
         ConnectForm form = connection.form();
-        JsonObject json = JsonObject.EMPTY;
-        json = with(json, "name", connection.name());
-        json = with(json, "group", connection.group());
-        json = with(json, "kind", word(connection.kind()));
-        json = with(json, "colour", word(connection.colour()));
-        json = with(json, "api", connection.api().map(ApiVersion::toString).orElse(""));
-        json = with(json, "passwords", word(connection.secrets()));
-        json = with(json, "addresses", form.addresses());
-        json = with(json, "user", form.user());
-        json = with(json, "ca", form.files().ca());
-        json = with(json, "certificate", form.files().certificate());
-        json = with(json, "key", form.files().key());
-        json = with(json, "check", word(form.files().check()));
-        json = with(json, "mapping", form.mapping());
-        json = with(json, "start", form.start());
-        json = with(json, "separator", form.separator() == Key.SLASH ? "" : "" + form.separator());
-        return form.cautions().contains(WriteCaution.READ_ONLY) ? json.with(READ_ONLY, true) : json;
+        return JsonObject.EMPTY
+                .with("name", nonEmpty(connection.name()))
+                .with("group", nonEmpty(connection.group()))
+                .with("kind", connection.kind())
+                .with("colour", connection.colour())
+                .with("api", connection.api())
+                .with("passwords", connection.secrets())
+                .with("addresses", nonEmpty(form.addresses()))
+                .with("user", nonEmpty(form.user()))
+                .with("ca", nonEmpty(form.files().ca()))
+                .with("certificate", nonEmpty(form.files().certificate()))
+                .with("key", nonEmpty(form.files().key()))
+                .with("check", form.files().check())
+                .with("mapping", nonEmpty(form.mapping()))
+                .with("start", nonEmpty(form.start()))
+                .with("separator", form.separator() == Key.SLASH ? JsonObject.NULL : "" + form.separator())
+                .with(READ_ONLY, form.cautions().contains(WriteCaution.READ_ONLY) ? true : JsonObject.NULL)
+                .withoutNulls();
     }
 
-    private static JsonObject with(JsonObject json, String name, String value) {
-        return value.isEmpty() ? json : json.with(name, value);
+    private static Object nonEmpty(String value) {
+        return value.isEmpty() ? JsonObject.NULL : value;
     }
 
     /** A missing field has its default. An unknown value counts as the safest one: production, read-only, TLS verified. */
@@ -168,12 +169,10 @@ public final class ConnectionsJson {
                                 : Key.SLASH));
     }
 
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
-    }
-
     private static List<String> words(Enum<?>[] values) {
-        return Stream.of(values).map(ConnectionsJson::word).toList();
+        return Stream.of(values)
+                .map(value -> value.name().toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     private static <E extends Enum<E>> Optional<E> value(E[] values, String word) {

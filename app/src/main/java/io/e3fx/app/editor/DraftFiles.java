@@ -17,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 
 /**
  * The drafts of one cluster as files, one for each key, each replaced as a whole and readable by its owner alone. Not
@@ -36,8 +35,6 @@ final class DraftFiles {
 
     private final Path folder;
     private final DraftLimits limits;
-
-    private final DraftJson json = new DraftJson();
 
     /** The files in this folder, which need not exist. */
     DraftFiles(Path folder, DraftLimits limits) {
@@ -95,8 +92,8 @@ final class DraftFiles {
             if (Files.size(file) > MOST_FILE_BYTES) {
                 return Optional.empty();
             }
-            return Optional.of(json.parse(Files.readString(file, StandardCharsets.US_ASCII)));
-        } catch (IOException | JacksonException | IllegalArgumentException | DateTimeException _) {
+            return Optional.of(DraftJson.parse(Files.readString(file, StandardCharsets.US_ASCII)));
+        } catch (IOException | IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }
     }
@@ -113,7 +110,7 @@ final class DraftFiles {
         Files.deleteIfExists(next);
         createPrivate(next);
         try (FileChannel out = FileChannel.open(next, StandardOpenOption.WRITE)) {
-            out.write(StandardCharsets.US_ASCII.encode(json.render(fitting(draft))));
+            out.write(StandardCharsets.US_ASCII.encode(DraftJson.render(fitting(draft))));
             out.force(true);
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

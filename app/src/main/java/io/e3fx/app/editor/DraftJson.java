@@ -5,72 +5,48 @@ import io.e3fx.app.session.Format1;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import java.io.StringWriter;
+import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.http.JsonStyle;
+import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonWriteFeature;
 
-/** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. Thread-safe. */
+/** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. */
 final class DraftJson {
 
     private static final int VERSION = 2;
     private static final String BASE64 = "Base64";
 
-    private final JsonFactory json =
-            JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private DraftJson() {}
 
-    String render(Draft draft) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = json.createGenerator(ObjectWriteContext.empty(), text)) {
-            out.writeStartObject();
-            out.writeNumberProperty("version", VERSION);
-            write(out, "key", draft.key().bytes());
-            out.writeStringProperty("separator", String.valueOf(draft.key().separator()));
-            out.writeBooleanProperty("own", draft.key().isOwn());
-            writeNode(out, draft.base(), Names.BASE);
-            write(out, "text", draft.text());
-            draft.merge().ifPresent(merge -> {
-                writeNode(out, merge.theirs(), Names.THEIRS);
-                out.writeStringProperty("merged", merge.progress().text());
-                out.writeStringProperty("conflicts", merge.progress().conflicts());
-            });
-            out.writeEndObject();
-        }
-        return text.toString();
+    static String render(Draft draft) {
+        JsonObject json = JsonObject.EMPTY
+                .with("version", VERSION)
+                .and(json("key", draft.key().bytes()))
+                .with("separator", draft.key().separator())
+                .with("own", draft.key().isOwn())
+                .and(json(draft.base(), Names.BASE))
+                .and(json("text", draft.text()))
+                .and(draft.merge()
+                        .map(merge -> json(merge.theirs(), Names.THEIRS))
+                        .orElse(JsonObject.EMPTY))
+                .with("merged", draft.merge().map(merge -> merge.progress().text()))
+                .with("conflicts", draft.merge().map(merge -> merge.progress().conflicts()));
+        return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
-    /**
-     * What {@link #render} gave.
-     *
-     * @throws IllegalArgumentException if it is not that, as some of the exceptions of JSON and of times are not
-     */
-    Draft parse(String text) {
-        Map<String, String> fields = new HashMap<>();
-        try (JsonParser in = json.createParser(ObjectReadContext.empty(), text)) {
-            require(in.nextToken() == JsonToken.START_OBJECT);
-            while (in.nextToken() == JsonToken.PROPERTY_NAME) {
-                String name = in.currentName();
-                require(in.nextToken().isScalarValue());
-                fields.put(name, in.getString());
-            }
-            require(in.currentToken() == JsonToken.END_OBJECT);
+    /** Reads either format. A damaged draft may also cause an IllegalArgumentException or a DateTimeException. */
+    static Draft parse(String text) throws IOException {
+        JsonObject json = JsonObject.parse(text);
+        if (!isFormat1(json) && json.number("version") != VERSION) {
+            throw new IOException("unknown draft format");
         }
-        require(isFormat1(fields) || field(fields, "version").equals(String.valueOf(VERSION)));
-        Optional<UnfinishedMerge> merge = fields.containsKey("merged")
-                ? Optional.of(new UnfinishedMerge(
-                        node(fields, Names.THEIRS),
-                        MergeProgress.parse(field(fields, "merged"), field(fields, "conflicts"))))
-                : Optional.empty();
-        return new Draft(node(fields, Names.BASE), bytes(fields, "text"), merge);
+        Optional<UnfinishedMerge> merge = json.get("merged", String.class)
+                .map(merged -> new UnfinishedMerge(
+                        node(json, Names.THEIRS),
+                        MergeProgress.parse(merged, json.require("conflicts", String.class))));
+        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
     }
 
     /** What the parts of a node are called. */
@@ -80,69 +56,54 @@ final class DraftJson {
                 new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
     }
 
-    private static void writeNode(JsonGenerator out, KeyNode node, Names names) {
-        write(out, names.value(), node.value().orElse(Bytes.EMPTY));
-        out.writeNumberProperty(names.modRevision(), node.modRevision());
-        out.writeNumberProperty(names.createRevision(), node.createRevision());
-        node.expiration().ifPresent(time -> out.writeStringProperty(names.expiration(), time.toString()));
-        if (node.lease() != 0) {
-            out.writeNumberProperty(names.lease(), node.lease());
-        }
+    private static JsonObject json(KeyNode node, Names names) {
+        return json(names.value(), node.value().orElse(Bytes.EMPTY))
+                .with(names.modRevision(), node.modRevision())
+                .with(names.createRevision(), node.createRevision())
+                .with(names.expiration(), node.expiration())
+                .with(names.lease(), node.lease() == 0 ? JsonObject.NULL : node.lease());
     }
 
-    private static KeyNode node(Map<String, String> fields, Names names) {
+    private static KeyNode node(JsonObject json, Names names) {
         return new KeyNode(
-                key(fields),
-                Optional.of(bytes(fields, names.value())),
+                key(json),
+                Optional.of(bytes(json, names.value())),
                 false,
-                Optional.ofNullable(fields.get(names.expiration())).map(Instant::parse),
+                json.get(names.expiration(), String.class).map(Instant::parse),
                 Optional.empty(),
                 List.of(),
-                Long.parseLong(field(fields, names.modRevision())),
-                Long.parseLong(field(fields, names.createRevision())),
-                Long.parseLong(fields.getOrDefault(names.lease(), "0")),
+                json.require(names.modRevision(), Long.class),
+                json.require(names.createRevision(), Long.class),
+                json.get(names.lease(), Long.class).orElse(0L),
                 0);
     }
 
-    private static void write(JsonGenerator out, String name, Bytes value) {
-        if (value.isText()) {
-            out.writeStringProperty(name, value.text());
-        } else {
-            out.writeStringProperty(name + BASE64, value.base64());
-        }
+    private static JsonObject json(String name, Bytes value) {
+        return value.isText()
+                ? JsonObject.EMPTY.with(name, value.text())
+                : JsonObject.EMPTY.with(name + BASE64, value.base64());
     }
 
-    private static boolean isFormat1(Map<String, String> fields) {
-        return field(fields, "version").equals("1");
+    private static boolean isFormat1(JsonObject json) {
+        return json.number("version") == 1;
     }
 
-    private static Bytes bytes(Map<String, String> fields, String name) {
-        if (isFormat1(fields)) {
-            return Format1.value(field(fields, name));
+    private static Bytes bytes(JsonObject json, String name) {
+        if (isFormat1(json)) {
+            return Format1.value(json.require(name, String.class));
         }
-        return fields.containsKey(name) ? Bytes.of(field(fields, name)) : Bytes.ofBase64(field(fields, name + BASE64));
+        return json.get(name, String.class)
+                .map(Bytes::of)
+                .orElseGet(() -> Bytes.ofBase64(json.require(name + BASE64, String.class)));
     }
 
-    private static Key key(Map<String, String> fields) {
-        if (isFormat1(fields)) {
-            return Format1.key(field(fields, "key"));
+    private static Key key(JsonObject json) {
+        if (isFormat1(json)) {
+            return Format1.key(json.require("key", String.class));
         }
-        String separator = field(fields, "separator");
-        require(separator.length() == 1);
-        return new Key(bytes(fields, "key"), separator.charAt(0), Boolean.parseBoolean(field(fields, "own")));
-    }
-
-    private static String field(Map<String, String> fields, String name) {
-        String value = fields.get(name);
-        if (value == null) {
-            throw new IllegalArgumentException("no " + name);
+        if (json.text("separator").length() != 1) {
+            throw new IllegalArgumentException("invalid separator");
         }
-        return value;
-    }
-
-    private static void require(boolean holds) {
-        if (!holds) {
-            throw new IllegalArgumentException("not a draft");
-        }
+        return new Key(bytes(json, "key"), json.text("separator").charAt(0), json.require("own", Boolean.class));
     }
 }

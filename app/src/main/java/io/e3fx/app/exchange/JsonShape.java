@@ -8,7 +8,8 @@ import tools.jackson.core.JsonToken;
 
 /**
  * The kind of a JSON document, detected from its whole structure. Our nested and flat exports contain only objects and
- * strings, and every other kind requires an array, a number or a boolean, so no choice of key names can confuse them.
+ * strings, and every other kind requires an array, a number or a boolean. The exception is an empty response of the JSON
+ * gateway, which has only strings and is recognized by its complete header.
  */
 enum JsonShape {
     /** An object whose names are keys. */
@@ -28,13 +29,18 @@ enum JsonShape {
 
     private static final Pattern V2_PATH = Pattern.compile(":object|/action:string|/(node|prevNode)(:object|/.*)");
 
+    private static final Set<String> GATEWAY_HEADER =
+            Set.of("/header/cluster_id:string", "/header/member_id:string", "/header/revision:string");
+
     /** Consumes a valid document. */
     static JsonShape of(JsonParser in) {
         Set<String> paths = new HashSet<>();
         in.nextToken();
         collect(in, "", 0, paths);
         if (paths.stream().allMatch(ETCDCTL_PATH.asMatchPredicate())
-                && (paths.contains("/kvs:array") || paths.contains("/header/revision:literal"))) {
+                && (paths.contains("/kvs:array")
+                        || paths.contains("/header/revision:literal")
+                        || paths.containsAll(GATEWAY_HEADER))) {
             return ETCDCTL;
         }
         if (paths.stream().allMatch(V2_PATH.asMatchPredicate())

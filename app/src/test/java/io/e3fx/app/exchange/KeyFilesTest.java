@@ -309,6 +309,32 @@ class KeyFilesTest {
     }
 
     @Test
+    void anEmptyGatewayResponseHasNoKeys() throws Exception {
+        String text = """
+                {"header":{"cluster_id":"14841639068965178418","member_id":"10276657743932975437","revision":"1","raft_term":"2"}}
+                """;
+        assertThat(read("range.json", text))
+                .isEqualTo(new FileContents(List.of(), FileContents.Naming.WHOLE, Losses.NONE));
+    }
+
+    @Test
+    void csvErrorsCountTheLinesInsideQuotes() {
+        assertRefused("t.csv", "key,value\r\na,\"1\r\n2\"\r\n\r\n,b\r\n", Fault.CELLS, 5);
+        assertRefused("t.csv", "key,value\n\"a\nb\",\"c\nd,e", Fault.UNCLOSED, 3);
+        assertRefused("t.csv", "key,value\na,b\nc,\"", Fault.UNCLOSED, 3);
+        assertRefused("t.csv", "key,value\na,\"b\"\"", Fault.UNCLOSED, 2);
+    }
+
+    @Test
+    void csvKeepsSpacesAndQuotesInsideCells() throws Exception {
+        assertThat(read("t.csv", "key,value\na, 5\" disk \nb,\" \"\"x\"\"\r\n\"")
+                        .entries())
+                .containsExactly(new FileEntry("a", " 5\" disk "), new FileEntry("b", " \"x\"\r\n"));
+        assertThat(read("t.csv", "key, value\na,1\nb,  2\nc, \" 3, 4\"\n").entries())
+                .containsExactly(new FileEntry("a", "1"), new FileEntry("b", " 2"), new FileEntry("c", " 3, 4"));
+    }
+
+    @Test
     void anEmptyResultOfEtcdctlHasNoKeys() throws Exception {
         String text = """
                 {"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":1,"raft_term":2}}

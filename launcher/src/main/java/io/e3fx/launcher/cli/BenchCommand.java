@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -22,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +30,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code e3fx bench}: how quick a cluster is, or two beside each other. */
 @Command(
@@ -287,7 +286,7 @@ final class BenchCommand implements Callable<Integer> {
             }
         }
         if (json.isWanted()) {
-            out.println(JsonOption.text(json -> render(json, all)));
+            out.println(JsonOption.text(all.stream().map(BenchCommand::json).toList()));
         }
     }
 
@@ -314,29 +313,18 @@ final class BenchCommand implements Callable<Integer> {
         return String.format(Locale.ROOT, "%.2f", micros / 1000);
     }
 
-    private static void render(JsonGenerator out, List<Measured> lines) {
-        out.writeStartArray();
-        for (Measured line : lines) {
-            out.writeStartObject();
-            out.writeStringProperty("load", line.load.toString());
-            out.writeNumberProperty("connections", line.connections);
-            out.writeArrayPropertyStart("clusters");
-            for (BenchResult figures : line.clusters) {
-                out.writeStartObject();
-                out.writeNumberProperty("perSecond", Math.round(figures.perSecond()));
-                out.writeNumberProperty("p50Micros", Math.round(figures.p50Micros()));
-                out.writeNumberProperty("p99Micros", Math.round(figures.p99Micros()));
-                out.writeEndObject();
-            }
-            out.writeEndArray();
-            JsonOption.field(
-                    out,
-                    "ratioPercent",
-                    line.ratio()
-                            .map(ratio -> OptionalLong.of(Math.round(100 * ratio)))
-                            .orElseGet(OptionalLong::empty));
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static JsonObject json(Measured line) {
+        return JsonObject.EMPTY
+                .with("load", line.load.toString())
+                .with("connections", line.connections)
+                .with("clusters", line.clusters.stream().map(BenchCommand::json).toList())
+                .with("ratioPercent", line.ratio().map(ratio -> Math.round(100 * ratio)));
+    }
+
+    private static JsonObject json(BenchResult figures) {
+        return JsonObject.EMPTY
+                .with("perSecond", Math.round(figures.perSecond()))
+                .with("p50Micros", Math.round(figures.p50Micros()))
+                .with("p99Micros", Math.round(figures.p99Micros()));
     }
 }

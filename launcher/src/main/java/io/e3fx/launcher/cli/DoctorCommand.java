@@ -1,15 +1,14 @@
 package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.MachineCheck;
 import io.e3fx.launcher.cluster.MachineFinding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code e3fx doctor}: whether this machine can run a cluster well, and what to do if not. */
 @Command(
@@ -40,7 +39,8 @@ final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, InterruptedException {
         List<MachineFinding> findings = new MachineCheck(place.cluster(cluster.name())).findings();
         if (json.isWanted()) {
-            place.console().out().println(JsonOption.text(out -> render(out, findings)));
+            place.print(List.of(
+                    JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
         } else {
             place.print(lines(findings, place.colours()));
         }
@@ -74,16 +74,11 @@ final class DoctorCommand implements Callable<Integer> {
         };
     }
 
-    private static void render(JsonGenerator out, List<MachineFinding> findings) {
-        out.writeStartArray();
-        for (MachineFinding found : findings) {
-            out.writeStartObject();
-            out.writeStringProperty("check", found.check());
-            out.writeStringProperty("verdict", found.verdict().name().toLowerCase(Locale.ROOT));
-            out.writeStringProperty("what", found.what());
-            JsonOption.field(out, "remedy", found.remedy());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static JsonObject json(MachineFinding found) {
+        return JsonObject.EMPTY
+                .with("check", found.check())
+                .with("verdict", found.verdict())
+                .with("what", found.what())
+                .with("remedy", found.remedy());
     }
 }

@@ -1,14 +1,12 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
 import io.e3fx.launcher.experiment.Observation;
 import io.e3fx.launcher.experiment.Outcome;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import tools.jackson.core.JsonGenerator;
+import java.util.stream.Stream;
 
 /** The output of {@code e3fx experiment --json}; docs/commands.md lists the fields. */
 final class ExperimentJson {
@@ -19,37 +17,22 @@ final class ExperimentJson {
     private ExperimentJson() {}
 
     static String list() {
-        return JsonOption.text(json -> {
-            json.writeStartArray();
-            for (Experiment experiment : Experiment.values()) {
-                start(json, experiment);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+        return JsonOption.text(
+                Stream.of(Experiment.values()).map(ExperimentJson::json).toList());
     }
 
     static String report(Experiment experiment, List<ExperimentEvent> events, Outcome outcome) {
-        return JsonOption.text(json -> {
-            start(json, experiment);
-            json.writeStringProperty("outcome", name(outcome));
-            JsonOption.field(
-                    json,
-                    "reason",
-                    outcome instanceof Outcome.Rejected rejected
-                            ? Optional.of(ExperimentWords.constant(rejected.reason()))
-                            : Optional.empty());
-            json.writeStringProperty("message", ExperimentWords.outcome(outcome));
-            json.writeArrayPropertyStart("events");
-            events.forEach(event -> write(json, event));
-            json.writeEndArray().writeEndObject();
-        });
+        return JsonOption.text(json(experiment)
+                .with("outcome", name(outcome))
+                .with("reason", outcome instanceof Outcome.Rejected rejected ? rejected.reason() : JsonObject.NULL)
+                .with("message", ExperimentWords.outcome(outcome))
+                .with("events", events.stream().map(ExperimentJson::json).toList()));
     }
 
-    private static void start(JsonGenerator json, Experiment experiment) {
-        json.writeStartObject();
-        json.writeStringProperty("name", experiment.toString());
-        json.writeStringProperty("expectation", ExperimentWords.expectation(experiment));
+    private static JsonObject json(Experiment experiment) {
+        return JsonObject.EMPTY
+                .with("name", experiment.toString())
+                .with("expectation", ExperimentWords.expectation(experiment));
     }
 
     private static String name(Outcome outcome) {
@@ -63,68 +46,54 @@ final class ExperimentJson {
         };
     }
 
-    private static void write(JsonGenerator json, ExperimentEvent event) {
-        Map<String, Object> values = new HashMap<>(
-                switch (event) {
-                    case ExperimentEvent.Acting(var _, var action, var member) ->
-                        Map.of("type", ExperimentWords.constant(action), "member", member);
-                    case ExperimentEvent.Holding(var _, var remaining) ->
-                        Map.of("type", "hold", "millis", remaining.toMillis());
-                    case ExperimentEvent.Observed observed -> values(observed.observation());
-                });
-        if (event instanceof ExperimentEvent.Observed observed) {
-            values.put("expected", observed.isExpected());
-        }
-        json.writeStartObject();
-        json.writeNumberProperty("atMillis", event.at().toMillis());
-        json.writeStringProperty("type", String.valueOf(values.get("type")));
-        json.writeStringProperty("text", ExperimentWords.event(event));
+    private static JsonObject json(ExperimentEvent event) {
+        JsonObject json = JsonObject.EMPTY
+                .with("atMillis", event.at().toMillis())
+                .with("type", "")
+                .with("text", ExperimentWords.event(event));
         for (String field : EVENT_FIELDS) {
-            json.writeName(field);
-            switch (values.get(field)) {
-                case null -> json.writeNull();
-                case Long number -> json.writeNumber(number);
-                case Boolean flag -> json.writeBoolean(flag);
-                case Object text -> json.writeString(text.toString());
-            }
+            json = json.with(field, JsonObject.NULL);
         }
-        json.writeEndObject();
+        return json.and(
+                switch (event) {
+                    case ExperimentEvent.Acting(var _, var action, var member) -> event(action, member);
+                    case ExperimentEvent.Holding(var _, var remaining) ->
+                        event("hold").with("millis", remaining.toMillis());
+                    case ExperimentEvent.Observed observed ->
+                        json(observed.observation()).with("expected", observed.isExpected());
+                });
     }
 
-    private static Map<String, Object> values(Observation observation) {
+    private static JsonObject json(Observation observation) {
         return switch (observation) {
             case Observation.Leader(var member, var term) ->
-                Map.of("type", "leader", "member", member, "raftTerm", term);
+                event("leader", member).with("raftTerm", term);
             case Observation.Elected(var member, var term, var after) ->
-                Map.of("type", "elected", "member", member, "raftTerm", term, "millis", after.toMillis());
-            case Observation.NoLeader() -> Map.of("type", "no-leader");
+                event("elected", member).with("raftTerm", term).with("millis", after.toMillis());
+            case Observation.NoLeader() -> event("no-leader");
             case Observation.Request(var member, var operation, var isServed, var took) ->
-                Map.of(
-                        "type",
-                        ExperimentWords.constant(operation),
-                        "member",
-                        member,
-                        "served",
-                        isServed,
-                        "millis",
-                        took.toMillis());
-            case Observation.ReadsSkipped() -> Map.of("type", "reads-skipped");
+                event(operation, member).with("served", isServed).with("millis", took.toMillis());
+            case Observation.ReadsSkipped() -> event("reads-skipped");
             case Observation.Writes(var acknowledged, var failed, var longestWait) ->
-                Map.of(
-                        "type",
-                        "writes",
-                        "acknowledged",
-                        acknowledged,
-                        "failed",
-                        failed,
-                        "millis",
-                        longestWait.toMillis());
+                event("writes")
+                        .with("acknowledged", acknowledged)
+                        .with("failed", failed)
+                        .with("millis", longestWait.toMillis());
             case Observation.Lag(var member, var entries) ->
-                Map.of("type", "lag", "member", member, "entries", entries);
+                event("lag", member).with("entries", entries);
             case Observation.CaughtUp(var member, var after) ->
-                Map.of("type", "caught-up", "member", member, "millis", after.toMillis());
+                event("caught-up", member).with("millis", after.toMillis());
             case Observation.Rejoined(var member, var id) ->
-                Map.of("type", "rejoined", "member", member, "memberId", id);
+                event("rejoined", member).with("memberId", id);
         };
+    }
+
+    /** The type is a string or an enum constant. */
+    private static JsonObject event(Object type) {
+        return JsonObject.EMPTY.with("type", type);
+    }
+
+    private static JsonObject event(Object type, String member) {
+        return event(type).with("member", member);
     }
 }

@@ -3,14 +3,12 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.client.admin.MemberFault;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.admin.MemberFaults;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.TimeSpan;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import tools.jackson.core.JsonGenerator;
 
 /** The faults on purpose of a member, as listings show them. */
 final class FaultWords {
@@ -44,41 +42,27 @@ final class FaultWords {
         return what + " for " + TimeSpan.format(left);
     }
 
-    /** Writes the fields {@code faults} and {@code clockShiftMillis}, null when the member does not say. */
-    static void render(JsonGenerator out, Optional<MemberFaults> told) {
-        out.writeName("faults");
-        if (told.isEmpty()) {
-            out.writeNull();
-        } else {
-            out.writeStartArray();
-            told.get().faults().forEach(fault -> render(out, fault));
-            out.writeEndArray();
-        }
-        JsonOption.field(
-                out,
-                "clockShiftMillis",
-                told.map(faults -> OptionalLong.of(faults.clockShift().toMillis()))
-                        .orElseGet(OptionalLong::empty));
+    /** The fields {@code faults} and {@code clockShiftMillis}, null if the member did not respond. */
+    static JsonObject json(Optional<MemberFaults> told) {
+        return JsonObject.EMPTY
+                .with(
+                        "faults",
+                        told.map(all ->
+                                all.faults().stream().map(FaultWords::json).toList()))
+                .with("clockShiftMillis", told.map(all -> all.clockShift().toMillis()));
     }
 
-    private static void render(JsonGenerator out, MemberFault fault) {
-        out.writeStartObject();
-        out.writeStringProperty(
-                "effect",
-                switch (fault.effect()) {
-                    case Effect.Drop() -> "drop";
-                    case Effect.Refuse() -> "refuse";
-                    case Effect.Delay _ -> "delay";
-                });
-        JsonOption.field(
-                out,
-                "delayMillis",
-                fault.effect() instanceof Effect.Delay(Duration by)
-                        ? OptionalLong.of(by.toMillis())
-                        : OptionalLong.empty());
-        JsonOption.field(out, "peer", fault.peerId());
-        out.writeStringProperty("direction", fault.direction().name().toLowerCase(Locale.ROOT));
-        out.writeNumberProperty("remainingMillis", fault.remaining().toMillis());
-        out.writeEndObject();
+    private static JsonObject json(MemberFault fault) {
+        String effect = switch (fault.effect()) {
+            case Effect.Drop() -> "drop";
+            case Effect.Refuse() -> "refuse";
+            case Effect.Delay _ -> "delay";
+        };
+        return JsonObject.EMPTY
+                .with("effect", effect)
+                .with("delayMillis", fault.effect() instanceof Effect.Delay(var by) ? by.toMillis() : JsonObject.NULL)
+                .with("peer", fault.peerId())
+                .with("direction", fault.direction())
+                .with("remainingMillis", fault.remaining().toMillis());
     }
 }

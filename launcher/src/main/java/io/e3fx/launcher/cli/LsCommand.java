@@ -3,18 +3,16 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code e3fx ls}: all clusters there are. */
 @Command(
@@ -50,23 +48,19 @@ final class LsCommand implements Callable<Integer> {
         }
 
         /** How many members have a process, paused or not. */
-        OptionalLong up() {
-            return number(cluster -> cluster.members().stream()
+        Optional<Long> up() {
+            return seen.map(cluster -> cluster.members().stream()
                     .filter(member -> member.state().process().isPresent())
                     .count());
         }
 
-        OptionalLong members() {
-            return number(cluster -> cluster.members().size());
+        Optional<Long> members() {
+            return seen.map(cluster -> (long) cluster.members().size());
         }
 
         /** The failures of members that ended by themselves while others run. */
         List<String> failures() {
             return seen.map(FailedMember::sentences).orElse(List.of());
-        }
-
-        private OptionalLong number(ToLongFunction<ClusterStatus> of) {
-            return seen.map(cluster -> OptionalLong.of(of.applyAsLong(cluster))).orElseGet(OptionalLong::empty);
         }
     }
 
@@ -74,7 +68,8 @@ final class LsCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         List<Line> lines = place.clusters().stream().map(LsCommand::line).toList();
         if (json.isWanted()) {
-            place.console().out().println(JsonOption.text(out -> render(out, lines)));
+            place.print(
+                    List.of(JsonOption.text(lines.stream().map(LsCommand::json).toList())));
         } else if (lines.isEmpty()) {
             place.console().out().println("No clusters yet. Start one with 'e3fx up'.");
         } else {
@@ -102,12 +97,9 @@ final class LsCommand implements Callable<Integer> {
             table.row(List.of(
                     Cell.of(line.known().name()),
                     Cell.of(line.state(), tone(line.state())),
-                    Cell.of(
-                            line.seen().isPresent()
-                                    ? line.up().getAsLong()
-                                            + " of "
-                                            + line.members().getAsLong()
-                                    : ""),
+                    Cell.of(line.up()
+                            .map(up -> up + " of " + line.members().orElseThrow())
+                            .orElse("")),
                     Cell.of(ports(line)),
                     Cell.of(Amounts.bytes(line.bytes()))));
         }
@@ -130,44 +122,16 @@ final class LsCommand implements Callable<Integer> {
         };
     }
 
-    private static void render(JsonGenerator out, List<Line> lines) {
-        out.writeStartArray();
-        for (Line line : lines) {
-            out.writeStartObject();
-            out.writeStringProperty("name", line.known().name());
-            out.writeStringProperty("state", line.state());
-            JsonOption.field(
-                    out, "ownerPid", line.seen().map(ClusterStatus::ownerPid).orElseGet(OptionalLong::empty));
-            JsonOption.field(out, "members", line.members());
-            JsonOption.field(out, "up", line.up());
-            renderUrls(out, line.seen());
-            out.writeStringProperty("folder", line.known().folder().toString());
-            out.writeNumberProperty("folderBytes", line.bytes());
-            renderFailures(out, line.failures());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
-    }
-
-    private static void renderFailures(JsonGenerator out, List<String> failures) {
-        out.writeName("failures");
-        if (failures.isEmpty()) {
-            out.writeNull();
-            return;
-        }
-        out.writeStartArray();
-        failures.forEach(out::writeString);
-        out.writeEndArray();
-    }
-
-    private static void renderUrls(JsonGenerator out, Optional<ClusterStatus> seen) {
-        out.writeName("clientUrls");
-        if (seen.isEmpty()) {
-            out.writeNull();
-            return;
-        }
-        out.writeStartArray();
-        seen.get().layout().endpoints().forEach(url -> out.writeString(url.toString()));
-        out.writeEndArray();
+    private static JsonObject json(Line line) {
+        return JsonObject.EMPTY
+                .with("name", line.known().name())
+                .with("state", line.state())
+                .with("ownerPid", line.seen().map(ClusterStatus::ownerPid))
+                .with("members", line.members())
+                .with("up", line.up())
+                .with("clientUrls", line.seen().map(seen -> seen.layout().endpoints()))
+                .with("folder", line.known().folder())
+                .with("folderBytes", line.bytes())
+                .with("failures", line.failures().isEmpty() ? JsonObject.NULL : line.failures());
     }
 }

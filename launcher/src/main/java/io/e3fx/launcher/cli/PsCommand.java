@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -17,12 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code e3fx ps}: the members of a cluster, as {@code docker-compose ps} shows containers. */
 @Command(
@@ -54,7 +53,9 @@ final class PsCommand implements Callable<Integer> {
         List<Line> lines = MemberQueries.of(seen).stream().map(PsCommand::line).toList();
         if (json.isWanted()) {
             NodeRuntime runtime = NodeRuntime.find();
-            place.console().out().println(JsonOption.text(out -> render(out, seen.layout(), runtime, lines, storage)));
+            place.print(List.of(JsonOption.text(lines.stream()
+                    .map(line -> json(line, seen.layout(), runtime).and(StorageReport.json(storage)))
+                    .toList())));
         } else {
             place.print(table(lines).lines(place.colours()));
             place.print(StorageReport.problems(storage, place.colours()));
@@ -143,43 +144,26 @@ final class PsCommand implements Callable<Integer> {
         return told.seen().state() instanceof MemberState.Died(var _, var lastWords) ? lastWords : Optional.empty();
     }
 
-    private static void render(
-            JsonGenerator out, ClusterLayout layout, NodeRuntime runtime, List<Line> lines, StorageStatus storage) {
-        out.writeStartArray();
-        for (Line line : lines) {
-            MemberQueries.Told told = line.told();
-            MemberState state = told.seen().state();
-            Optional<MemberState.Running> process = state.process();
-            out.writeStartObject();
-            out.writeStringProperty("name", told.name());
-            out.writeArrayPropertyStart("command");
-            NodeCommand.of(runtime, layout, told.seen().member()).arguments().forEach(out::writeString);
-            out.writeEndArray();
-            out.writeStringProperty("state", stateWord(told));
-            JsonOption.field(
-                    out, "exitCode", state instanceof MemberState.Died(var code, var _) ? code : OptionalInt.empty());
-            JsonOption.field(
-                    out,
-                    "pid",
-                    process.map(running -> OptionalLong.of(running.pid())).orElseGet(OptionalLong::empty));
-            JsonOption.field(out, "role", told.role());
-            JsonOption.field(out, "raftTerm", told.raftTerm());
-            JsonOption.field(out, "raftIndex", told.raftIndex());
-            FaultWords.render(out, told.faults());
-            JsonOption.field(out, "memoryBytes", line.memoryBytes());
-            JsonOption.field(
-                    out,
-                    "uptimeSeconds",
-                    line.uptime().map(time -> OptionalLong.of(time.toSeconds())).orElseGet(OptionalLong::empty));
-            out.writeStringProperty("clientUrl", told.seen().member().endpoint().toString());
-            out.writeStringProperty("peerUrl", told.seen().member().peerUrl().toString());
-            out.writeStringProperty(
-                    "dataDirectory", told.seen().member().dataDirectory().toString());
-            out.writeStringProperty("logFile", told.seen().member().logFile().toString());
-            JsonOption.field(out, "lastWords", lastWords(told));
-            StorageReport.render(out, storage);
-            out.writeEndObject();
-        }
-        out.writeEndArray();
+    private static JsonObject json(Line line, ClusterLayout layout, NodeRuntime runtime) {
+        MemberQueries.Told told = line.told();
+        MemberState state = told.seen().state();
+        var member = told.seen().member();
+        return JsonObject.EMPTY
+                .with("name", told.name())
+                .with("command", NodeCommand.of(runtime, layout, member).arguments())
+                .with("state", stateWord(told))
+                .with("exitCode", state instanceof MemberState.Died(var code, var _) ? code : JsonObject.NULL)
+                .with("pid", state.process().map(MemberState.Running::pid))
+                .with("role", told.role())
+                .with("raftTerm", told.raftTerm())
+                .with("raftIndex", told.raftIndex())
+                .and(FaultWords.json(told.faults()))
+                .with("memoryBytes", line.memoryBytes())
+                .with("uptimeSeconds", line.uptime().map(Duration::toSeconds))
+                .with("clientUrl", member.endpoint())
+                .with("peerUrl", member.peerUrl())
+                .with("dataDirectory", member.dataDirectory())
+                .with("logFile", member.logFile())
+                .with("lastWords", lastWords(told));
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.admin.SpaceQuota;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Keeping;
@@ -17,7 +18,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code e3fx status}: how a cluster is, in a few lines and in the exit status. */
 @Command(
@@ -107,7 +107,7 @@ final class StatusCommand implements Callable<Integer> {
         Report report =
                 new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members), known.storage(seen));
         if (json.isWanted()) {
-            place.console().out().println(JsonOption.text(out -> render(out, report)));
+            place.console().out().println(JsonOption.text(json(report)));
         } else {
             place.print(lines(report, place.colours()));
         }
@@ -192,44 +192,33 @@ final class StatusCommand implements Callable<Integer> {
         };
     }
 
-    private static void render(JsonGenerator out, Report report) {
-        out.writeStartObject();
-        out.writeStringProperty("name", report.known().name());
-        out.writeStringProperty("health", word(report.health()));
-        out.writeStringProperty("keptBy", word(report.seen().keeping()));
-        JsonOption.field(out, "ownerPid", report.seen().ownerPid());
-        JsonOption.field(out, "leader", report.leader().map(MemberQueries.Told::name));
-        JsonOption.field(out, "raftTerm", report.raftTerm());
-        JsonOption.field(out, "etcdIndex", report.etcdIndex());
-        out.writeArrayPropertyStart("members");
-        for (MemberQueries.Told member : report.members()) {
-            out.writeStartObject();
-            out.writeStringProperty("name", member.name());
-            out.writeStringProperty("state", PsCommand.stateWord(member));
-            FaultWords.render(out, member.faults());
-            JsonOption.field(out, "lastWords", PsCommand.lastWords(member));
-            out.writeEndObject();
-        }
-        out.writeEndArray();
-        out.writeArrayPropertyStart("clientUrls");
-        report.seen().layout().endpoints().forEach(url -> out.writeString(url.toString()));
-        out.writeEndArray();
-        out.writeStringProperty("folder", report.known().folder().toString());
-        out.writeNumberProperty("folderBytes", report.known().sizeBytes());
-        JsonOption.field(out, "unprotectedKeyspace", report.unprotectedKeyspace());
-        Optional<SpaceQuota> quota = report.storage().quota();
-        JsonOption.field(
-                out, "v3Bytes", quota.stream().mapToLong(SpaceQuota::usedBytes).findAny());
-        JsonOption.field(
-                out,
-                "v3QuotaBytes",
-                quota.stream().mapToLong(SpaceQuota::quotaBytes).findAny());
-        StorageReport.render(out, report.storage());
-        out.writeEndObject();
+    private static JsonObject json(Report report) {
+        return JsonObject.EMPTY
+                .with("name", report.known().name())
+                .with("health", report.health())
+                .with("keptBy", word(report.seen().keeping()))
+                .with("ownerPid", report.seen().ownerPid())
+                .with("leader", report.leader().map(MemberQueries.Told::name))
+                .with("raftTerm", report.raftTerm())
+                .with("etcdIndex", report.etcdIndex())
+                .with(
+                        "members",
+                        report.members().stream().map(StatusCommand::json).toList())
+                .with("clientUrls", report.seen().layout().endpoints())
+                .with("folder", report.known().folder())
+                .with("folderBytes", report.known().sizeBytes())
+                .with("unprotectedKeyspace", report.unprotectedKeyspace())
+                .with("v3Bytes", report.storage().quota().map(SpaceQuota::usedBytes))
+                .with("v3QuotaBytes", report.storage().quota().map(SpaceQuota::quotaBytes))
+                .and(StorageReport.json(report.storage()));
     }
 
-    private static String word(Health health) {
-        return health.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private static JsonObject json(MemberQueries.Told member) {
+        return JsonObject.EMPTY
+                .with("name", member.name())
+                .with("state", PsCommand.stateWord(member))
+                .and(FaultWords.json(member.faults()))
+                .with("lastWords", PsCommand.lastWords(member));
     }
 
     /** Also that of other listings. */

@@ -2,11 +2,11 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.admin.SpaceQuota;
+import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.StorageStatus;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.core.JsonGenerator;
 
 /** The quota, alarms and a full disk, as {@code up}, {@code status} and {@code ps} print them. */
 final class StorageReport {
@@ -27,14 +27,9 @@ final class StorageReport {
         return Amounts.bytes(quota.usedBytes()) + " of " + Amounts.bytes(quota.quotaBytes()) + ", including history";
     }
 
-    static void render(JsonGenerator out, StorageStatus storage) {
-        if (storage.alarms().isEmpty()) {
-            out.writeNullProperty("alarms");
-        } else {
-            out.writeArrayPropertyStart("alarms");
-            storage.alarms().forEach(out::writeString);
-            out.writeEndArray();
-        }
-        out.writeBooleanProperty("diskFull", storage.isDiskFull());
+    static JsonObject json(StorageStatus storage) {
+        return JsonObject.EMPTY
+                .with("alarms", storage.alarms().isEmpty() ? JsonObject.NULL : storage.alarms())
+                .with("diskFull", storage.isDiskFull());
     }
 }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
 
 /**
  * The launcher's own files in a cluster's folder. Each is written wholly or not at all.
@@ -97,7 +96,7 @@ final class ClusterFiles {
         for (Path file : List.of(state, copy)) {
             try {
                 return Optional.of(ClusterRecordCodec.parse(Files.readString(file)));
-            } catch (IOException | JacksonException | IllegalArgumentException _) {
+            } catch (IOException | IllegalArgumentException _) {
                 // This file is damaged or gone; the other one is probably whole.
             }
         }
@@ -116,7 +115,7 @@ final class ClusterFiles {
     ProcessTable runs() {
         try {
             return ProcessTable.parse(Files.readString(processes));
-        } catch (IOException | JacksonException | IllegalArgumentException _) {
+        } catch (IOException | IllegalArgumentException _) {
             return ProcessTable.EMPTY;
         }
     }

@@ -1,14 +1,13 @@
 package io.e3fx.launcher.cluster;
 
-import java.io.StringWriter;
+import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.http.JsonStyle;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 
 /**
  * The last process of each member, for programs that look at a cluster from outside or find it again. Immutable.
@@ -63,68 +62,41 @@ record ProcessTable(SequencedMap<String, Run> runs) {
     }
 
     String render() {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = SmallJson.generator(text)) {
-            json.writeStartObject();
-            runs.forEach((member, run) -> {
-                json.writeObjectPropertyStart(member);
-                json.writeNumberProperty("pid", run.process().pid());
-                json.writeNumberProperty(
-                        "startedAtMillis", run.process().startedAt().toEpochMilli());
-                run.process().birth().ifPresent(birth -> json.writeStringProperty("birth", birth));
-                run.end().ifPresent(end -> {
-                    json.writeBooleanProperty("asked", end.isAsked());
-                    end.exitCode().ifPresent(code -> json.writeNumberProperty("exitCode", code));
-                    end.lastWords().ifPresent(line -> json.writeStringProperty("lastWords", line));
-                });
-                json.writeEndObject();
-            });
-            json.writeEndObject();
-        }
-        return text + "\n";
+        SequencedMap<String, Object> json = new LinkedHashMap<>();
+        runs.forEach((member, run) -> json.put(member, json(run)));
+        return JsonStyle.PLAIN.write(new JsonObject(json)) + "\n";
     }
 
-    /** Reads what {@link #render} wrote; throws Jackson's exception or {@link IllegalArgumentException} for other texts. */
-    static ProcessTable parse(String text) {
-        ProcessTable table = EMPTY;
-        try (JsonParser json = SmallJson.parser(text)) {
-            SmallJson.expect(json.nextToken(), JsonToken.START_OBJECT);
-            while (json.nextToken() != JsonToken.END_OBJECT) {
-                String member = json.currentName();
-                SmallJson.expect(json.nextToken(), JsonToken.START_OBJECT);
-                table = table.with(member, run(json));
-            }
-        }
-        return table;
+    private static JsonObject json(Run run) {
+        return JsonObject.EMPTY
+                .with("pid", run.process().pid())
+                .with("startedAtMillis", run.process().startedAt().toEpochMilli())
+                .with("birth", run.process().birth())
+                .with("asked", run.end().map(End::isAsked))
+                .with("exitCode", run.end().map(End::exitCode))
+                .with("lastWords", run.end().flatMap(End::lastWords))
+                .withoutNulls();
     }
 
-    private static Run run(JsonParser json) {
-        long pid = 0;
-        long startedAt = 0;
-        Optional<String> birth = Optional.empty();
-        Optional<Boolean> asked = Optional.empty();
-        OptionalInt exitCode = OptionalInt.empty();
-        Optional<String> lastWords = Optional.empty();
-        while (json.nextToken() != JsonToken.END_OBJECT) {
-            String field = json.currentName();
-            json.nextToken();
-            switch (field) {
-                case "pid" -> pid = json.getLongValue();
-                case "startedAtMillis" -> startedAt = json.getLongValue();
-                case "birth" -> birth = Optional.of(json.getString());
-                case "asked" -> asked = Optional.of(json.getBooleanValue());
-                case "exitCode" -> exitCode = OptionalInt.of(json.getIntValue());
-                case "lastWords" -> lastWords = Optional.of(json.getString());
-                default -> json.skipChildren();
-            }
-        }
+    /** Reads what {@link #render} wrote; throws {@link IOException} or {@link IllegalArgumentException} for other texts. */
+    static ProcessTable parse(String text) throws IOException {
+        JsonObject json = JsonObject.parse(text);
+        SequencedMap<String, Run> runs = new LinkedHashMap<>();
+        json.fields().keySet().forEach(member -> runs.put(member, run(json.require(member, JsonObject.class))));
+        return new ProcessTable(runs);
+    }
+
+    private static Run run(JsonObject json) {
+        long pid = json.number("pid");
         if (pid < 1) {
             throw new IllegalArgumentException("a process entry has no PID");
         }
-        OptionalInt status = exitCode;
-        Optional<String> words = lastWords;
+        Instant startedAt = Instant.ofEpochMilli(json.number("startedAtMillis"));
+        OptionalInt exitCode =
+                json.get("exitCode", Integer.class).map(OptionalInt::of).orElseGet(OptionalInt::empty);
         return new Run(
-                new ProcessIdentity(pid, Instant.ofEpochMilli(startedAt), birth),
-                asked.map(isAsked -> new End(isAsked, status, words)));
+                new ProcessIdentity(pid, startedAt, json.get("birth", String.class)),
+                json.get("asked", Boolean.class)
+                        .map(isAsked -> new End(isAsked, exitCode, json.get("lastWords", String.class))));
     }
 }

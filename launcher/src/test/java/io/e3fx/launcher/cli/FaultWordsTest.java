@@ -45,10 +45,6 @@ class FaultWordsTest {
     }
 
     private static String json(Optional<MemberFaults> told) {
-        return JsonOption.text(out -> {
-            out.writeStartObject();
-            FaultWords.render(out, told);
-            out.writeEndObject();
-        });
+        return JsonOption.text(FaultWords.json(told));
     }
 }

@@ -9,21 +9,16 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.http.Answer;
 import io.e3fx.launcher.client.http.Failover;
-import io.e3fx.launcher.client.http.JsonBody;
 import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.MalformedException;
 import io.e3fx.launcher.client.http.Request;
 import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.launcher.client.v2.V2Client;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
-import tools.jackson.core.JsonParser;
+import java.util.function.Function;
 
 /**
  * The administration of a member beyond etcd's API (docs/administration.md). Thread-safe; blocks and throws as {@link
@@ -66,7 +61,7 @@ public final class AdminClient implements AutoCloseable {
      */
     public Path snapshot() throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
-        return failover.ask(request, answer -> answer.json(AdminClient::file)).value();
+        return ask(request, json -> Path.of(json.require("file", String.class)));
     }
 
     /** Commits a log entry that changes no key or revision, and returns when this member has applied it. */
@@ -76,8 +71,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** The member's own view of the consensus. Needs no quorum. */
     public RaftStatus raft() throws EtcdException, InterruptedException {
-        JsonObject raft = failover.ask(Request.get(PATH + "raft"), answer -> JsonObject.parse(answer.text()))
-                .value();
+        JsonObject raft = ask(Request.get(PATH + "raft"), json -> json);
         return new RaftStatus(
                 raft.text("member"),
                 Optional.of(raft.text("leader")).filter(id -> !id.isEmpty()),
@@ -89,48 +83,17 @@ public final class AdminClient implements AutoCloseable {
                 raft.texts("learners"));
     }
 
-    private static Path file(JsonParser parser) throws IOException {
-        return Path.of(field(parser, "file")
-                .orElseThrow(() -> new MalformedException("the snapshot response contains no file")));
-    }
-
-    private static Optional<String> field(JsonParser parser, String wanted) throws IOException {
-        List<String> values = new ArrayList<>();
-        JsonBody.object(parser, (name, p) -> {
-            if (name.equals(wanted)) {
-                values.add(JsonBody.string(p));
-            } else {
-                p.skipChildren();
-            }
-        });
-        return values.stream().findFirst();
-    }
-
     /** The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled. */
     public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
-        return failover.ask(
-                        Request.get(PATH + "auth"),
-                        answer -> answer.json(parser -> field(parser, "unprotectedKeyspace")))
-                .value();
+        return ask(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
     }
 
     /** The size of the v3 store, its quota and the alarms, as this member has applied them. */
     public SpaceQuota quota() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get(PATH + "quota"), answer -> answer.json(AdminClient::quota))
-                .value();
-    }
-
-    private static SpaceQuota quota(JsonParser parser) throws IOException {
-        Map<String, Long> sizes = new HashMap<>();
-        List<String> alarms = new ArrayList<>();
-        JsonBody.object(parser, (name, p) -> {
-            switch (name) {
-                case "usedBytes", "quotaBytes" -> sizes.put(name, JsonBody.number(p));
-                case "alarms" -> alarms.addAll(JsonBody.array(p, JsonBody::string));
-                default -> p.skipChildren();
-            }
-        });
-        return new SpaceQuota(sizes.getOrDefault("usedBytes", 0L), sizes.getOrDefault("quotaBytes", 0L), alarms);
+        return ask(
+                Request.get(PATH + "quota"),
+                json -> new SpaceQuota(
+                        json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
     }
 
     /**
@@ -176,7 +139,32 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private MemberFaults ask(Request request) throws EtcdException, InterruptedException {
-        return failover.ask(request, answer -> answer.json(FaultsCodec::faults)).value();
+        return ask(
+                request,
+                json -> new MemberFaults(
+                        json.list("faults", JsonObject.class).stream()
+                                .map(AdminClient::fault)
+                                .toList(),
+                        Duration.ofMillis(json.number("clockShiftMillis"))));
+    }
+
+    private <T> T ask(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
+        return failover.ask(request, answer -> answer.object(decoder)).value();
+    }
+
+    private static MemberFault fault(JsonObject json) {
+        Effect effect = switch (json.text("effect")) {
+            case "drop" -> new Effect.Drop();
+            case "refuse" -> new Effect.Refuse();
+            case "delay" -> new Effect.Delay(Duration.ofMillis(json.number("delayMillis")));
+            case String other -> throw new IllegalArgumentException("unknown fault effect '" + other + "'");
+        };
+        String direction = json.get("direction", String.class).orElse("both").toUpperCase(Locale.ROOT);
+        return new MemberFault(
+                effect,
+                json.get("peer", String.class),
+                MemberFault.Direction.valueOf(direction),
+                Duration.ofMillis(json.number("remainingMillis")));
     }
 
     @Override

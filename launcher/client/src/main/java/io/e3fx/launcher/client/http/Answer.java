@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -46,6 +49,20 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
         return JsonBody.read(body, limits.maxReplyBytes(), reader);
     }
 
+    /** Reads a small body as a whole. The decoder rejects it with an {@link IllegalArgumentException}. */
+    public <T> T object(Function<JsonObject, T> decoder) throws IOException {
+        return object(limits.maxReplyBytes(), decoder);
+    }
+
+    private <T> T object(long maxBytes, Function<JsonObject, T> decoder) throws IOException {
+        JsonObject json = JsonBody.read(body, maxBytes, JsonObject::read);
+        try {
+            return decoder.apply(json);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new MalformedException("invalid etcd API response: " + e.getMessage(), e);
+        }
+    }
+
     /** Reads the body, and tells how many bytes of it have come. */
     public <T> T json(LongConsumer received, JsonBody.Reader<T> reader) throws IOException {
         return JsonBody.read(body, limits.maxReplyBytes(), received, reader);
@@ -58,7 +75,16 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
 
     /** The body as an error of the API. */
     public EtcdError error() throws IOException {
-        return JsonBody.read(body, MAX_TEXT_BYTES, parser -> ErrorCodec.error(status, parser));
+        return object(
+                MAX_TEXT_BYTES,
+                json -> new EtcdError(
+                        status,
+                        json.get("errorCode", Integer.class)
+                                .map(OptionalInt::of)
+                                .orElseGet(OptionalInt::empty),
+                        json.require("message", String.class),
+                        json.get("cause", String.class),
+                        json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty)));
     }
 
     /** Whether the body is JSON, and not a proxy's page, say. */

@@ -7,12 +7,18 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import tools.jackson.core.JsonParser;
 
 /**
- * A message of the v3 API as its JSON gateway has it: numbers of 64 bits are strings, bytes are Base64, and what is zero
- * is not there. Immutable.
+ * A small JSON document: a stored file, the output of a command, or a message of an API. Immutable.
+ *
+ * <p>{@link #get}, {@link #require} and {@link #list} throw {@link IllegalArgumentException} for a value of another type.
+ * The other accessors treat it as missing, and follow etcd's JSON gateway: 64-bit numbers may be strings, bytes are base64.
  *
  * @param fields strings, numbers, booleans, objects and lists of those, in their order
  */
@@ -24,15 +30,70 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     /** The value {@code null}, for writing; a field that is read as null is left out. */
     public static final Object NULL = Null.NULL;
 
+    private static final int MAX_DEPTH = 500;
+
     public JsonObject {
         fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
     }
 
-    /** The same with one field more. */
+    /**
+     * The same with one more field. An empty optional is written as null, an enum constant as {@code lower-case}, and any
+     * other type that JSON lacks as its {@code toString}.
+     */
     public JsonObject with(String name, Object value) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
-        more.put(name, value);
+        more.put(name, normalize(value));
         return new JsonObject(more);
+    }
+
+    private static Object normalize(Object value) {
+        return switch (value) {
+            case Optional<?> optional -> optional.map(JsonObject::normalize).orElse(NULL);
+            case OptionalInt number -> number.isPresent() ? number.getAsInt() : NULL;
+            case OptionalLong number -> number.isPresent() ? number.getAsLong() : NULL;
+            case Enum<?> constant
+            when !(value instanceof Null) ->
+                constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            default -> value;
+        };
+    }
+
+    /** The same with the fields of another object. */
+    public JsonObject and(JsonObject other) {
+        SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
+        more.putAll(other.fields);
+        return new JsonObject(more);
+    }
+
+    /** The same without the fields that are null. */
+    public JsonObject withoutNulls() {
+        SequencedMap<String, Object> rest = new LinkedHashMap<>(fields);
+        rest.values().removeIf(Null.class::isInstance);
+        return new JsonObject(rest);
+    }
+
+    /** An optional field. */
+    public <T> Optional<T> get(String name, Class<T> type) {
+        return Optional.ofNullable(fields.get(name)).map(value -> cast(name, value, type));
+    }
+
+    /** A field that must exist. */
+    public <T> T require(String name, Class<T> type) {
+        return get(name, type).orElseThrow(() -> new IllegalArgumentException("missing field '" + name + "'"));
+    }
+
+    /** The elements of an array; none if it is missing. */
+    public <T> List<T> list(String name, Class<T> type) {
+        List<?> list = cast(name, fields.getOrDefault(name, List.of()), List.class);
+        return list.stream().map(element -> cast(name, element, type)).toList();
+    }
+
+    private static <T> T cast(String name, Object value, Class<T> type) {
+        Object widened = type == Long.class && value instanceof Integer number ? Long.valueOf(number) : value;
+        if (!type.isInstance(widened)) {
+            throw new IllegalArgumentException("field '" + name + "' has the wrong type");
+        }
+        return type.cast(widened);
     }
 
     /** A string; empty when it is not there. */
@@ -101,15 +162,17 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     static JsonObject read(JsonParser parser) throws IOException {
         SequencedMap<String, Object> fields = new LinkedHashMap<>();
         JsonBody.object(parser, (name, p) -> fields.put(name, value(p)));
-        fields.values().removeIf(Null.class::isInstance);
-        return new JsonObject(fields);
+        return new JsonObject(fields).withoutNulls();
     }
 
-    private enum Null {
+    enum Null {
         NULL
     }
 
     private static Object value(JsonParser parser) throws IOException {
+        if (parser.streamReadContext().getNestingDepth() > MAX_DEPTH) {
+            throw new MalformedException("the JSON is nested too deeply");
+        }
         return switch (parser.currentToken()) {
             case START_OBJECT -> read(parser);
             case START_ARRAY -> JsonBody.array(parser, JsonObject::value);
@@ -124,59 +187,7 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     /** The JSON, with the escapes that Go writes. */
     @Override
     public String toString() {
-        StringBuilder json = new StringBuilder();
-        write(this, json);
-        return json.toString();
-    }
-
-    private static void write(Object value, StringBuilder json) {
-        switch (value) {
-            case JsonObject object -> {
-                String separator = "{";
-                for (var field : object.fields.entrySet()) {
-                    json.append(separator);
-                    string(field.getKey(), json);
-                    json.append(':');
-                    write(field.getValue(), json);
-                    separator = ",";
-                }
-                json.append(object.fields.isEmpty() ? "{}" : "}");
-            }
-            case List<?> list -> {
-                String separator = "[";
-                for (Object element : list) {
-                    json.append(separator);
-                    write(element, json);
-                    separator = ",";
-                }
-                json.append(list.isEmpty() ? "[]" : "]");
-            }
-            case String text -> string(text, json);
-            case Null _ -> json.append("null");
-            default -> json.append(value);
-        }
-    }
-
-    /** A string as {@code json.Marshal} has it. */
-    private static void string(String text, StringBuilder json) {
-        json.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"', '\\' -> json.append('\\').append(c);
-                case '\n' -> json.append("\\n");
-                case '\r' -> json.append("\\r");
-                case '\t' -> json.append("\\t");
-                default -> {
-                    if (c < ' ' || "<>&\u2028\u2029".indexOf(c) >= 0) {
-                        json.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        json.append(c);
-                    }
-                }
-            }
-        }
-        json.append('"');
+        return JsonStyle.GO.write(this);
     }
 
     /** The bytes of a text. */

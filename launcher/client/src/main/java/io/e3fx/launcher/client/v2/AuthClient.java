@@ -34,7 +34,7 @@ public final class AuthClient {
 
     /** Whether authentication is on. */
     public Reply<Boolean> isEnabled() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/enable"), answer -> answer.json(AuthCodec::enabled));
+        return failover.ask(Request.get("/v2/auth/enable"), answer -> answer.object(AuthCodec::enabled));
     }
 
     /** Switches authentication on; refused without a user {@code root}, and when it is on. */
@@ -49,12 +49,12 @@ public final class AuthClient {
 
     /** All users, in the order of their names. */
     public Reply<List<User>> users() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/users"), answer -> answer.json(AuthCodec::users));
+        return failover.ask(Request.get("/v2/auth/users"), answer -> answer.object(AuthCodec::users));
     }
 
     /** One user; refused when one of its roles does not exist. */
     public Reply<User> user(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.get(userPath(name)), answer -> answer.json(AuthCodec::user));
+        return failover.ask(Request.get(userPath(name)), answer -> answer.object(AuthCodec::user));
     }
 
     /**
@@ -75,14 +75,14 @@ public final class AuthClient {
     public Reply<User> grantRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)),
-                answer -> answer.json(AuthCodec::user));
+                answer -> answer.object(AuthCodec::user));
     }
 
     /** Takes roles from a user; refused when it does not have one of them. */
     public Reply<User> revokeRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)),
-                answer -> answer.json(AuthCodec::user));
+                answer -> answer.object(AuthCodec::user));
     }
 
     /** Removes a user. */
@@ -92,17 +92,17 @@ public final class AuthClient {
 
     /** All roles, in the order of their names; {@code root} is always one. */
     public Reply<List<AuthRole>> roles() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/roles"), answer -> answer.json(AuthCodec::roles));
+        return failover.ask(Request.get("/v2/auth/roles"), answer -> answer.object(AuthCodec::roles));
     }
 
     /** One role. */
     public Reply<AuthRole> role(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.get(rolePath(name)), answer -> answer.json(AuthCodec::role));
+        return failover.ask(Request.get(rolePath(name)), answer -> answer.object(AuthCodec::role));
     }
 
     /** Creates a role that allows nothing; refused when there is one of that name. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
-        return failover.ask(put(rolePath(name), AuthCodec.emptyRole(name)), answer -> answer.json(AuthCodec::role));
+        return failover.ask(put(rolePath(name), AuthCodec.emptyRole(name)), answer -> answer.object(AuthCodec::role));
     }
 
     /** Gives a role permissions; refused when it has one of them. */
@@ -110,7 +110,7 @@ public final class AuthClient {
             throws EtcdException, InterruptedException {
         return failover.ask(
                 put(rolePath(name), AuthCodec.roleChange(name, "grant", access, patterns)),
-                answer -> answer.json(AuthCodec::role));
+                answer -> answer.object(AuthCodec::role));
     }
 
     /** Takes permissions from a role; refused when it has none of them. */
@@ -118,7 +118,7 @@ public final class AuthClient {
             throws EtcdException, InterruptedException {
         return failover.ask(
                 put(rolePath(name), AuthCodec.roleChange(name, "revoke", access, patterns)),
-                answer -> answer.json(AuthCodec::role));
+                answer -> answer.object(AuthCodec::role));
     }
 
     /** Removes a role; users keep its name. */

@@ -121,7 +121,7 @@ public final class KeysCodec {
         }
     }
 
-    static Instant instant(String text) throws MalformedException {
+    private static Instant instant(String text) throws MalformedException {
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {

@@ -39,7 +39,7 @@ public final class MembersClient {
     public Reply<Member> add(List<URI> peerUrls) throws EtcdException, InterruptedException {
         return failover.ask(
                 Request.of(Request.Method.POST, "/v2/members").json(ClusterCodec.peers(peerUrls)),
-                answer -> answer.json(ClusterCodec::member));
+                answer -> answer.object(ClusterCodec::member));
     }
 
     /**

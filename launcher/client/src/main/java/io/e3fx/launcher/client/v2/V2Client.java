@@ -338,7 +338,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/members"), answer -> answer.json(ClusterCodec::members));
+        return failover.ask(Request.get("/v2/members"), answer -> answer.object(ClusterCodec::members));
     }
 
     /** The leader; absent when no endpoint that answers knows one. */
@@ -380,12 +380,12 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/stats/self"), answer -> answer.json(ClusterCodec::stats));
+        return failover.ask(Request.get("/v2/stats/self"), answer -> answer.object(ClusterCodec::stats));
     }
 
     /** The version of the member that answers. */
     public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/version"), answer -> answer.json(ClusterCodec::version));
+        return failover.ask(Request.get("/version"), answer -> answer.object(ClusterCodec::version));
     }
 
     /** Whether the member that answers is in touch with a leader. That the v3 store is full does not count: v2 goes on. */
@@ -474,7 +474,7 @@ public final class V2Client implements ClusterClient {
 
     private static Optional<Member> leader(Answer answer) throws IOException {
         if (answer.isSuccess()) {
-            return Optional.of(answer.json(ClusterCodec::member));
+            return Optional.of(answer.object(ClusterCodec::member));
         }
         answer.text();
         return Optional.empty();

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.launcher.client.http.JsonStyle;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import java.math.BigInteger;
@@ -101,7 +102,7 @@ final class V3Output {
     }
 
     void json(List<JsonObject> objects) {
-        line(objects.stream().map(JsonObject::toString).collect(Collectors.joining(",", "[", "]")));
+        line(JsonStyle.GO.write(objects));
     }
 
     /** An answer that says no more than that it was done: a sentence, or its header. */

@@ -44,6 +44,7 @@ class ArchitectureTest {
             page: editor formats fx keys session terminal value
             tabs: editor fx keys page session
             members: fx page session
+            health: fx keys members page session
             timeline: fx members page session
             experiments: fx page
             local: experiments fx members page session text value
@@ -152,6 +153,10 @@ class ArchitectureTest {
                         "accounts.AccountSelection",
                         "local.NewCluster",
                         "local.LogEnd",
+                        "health.Observations",
+                        "health.HealthHistory",
+                        "health.KeyComparison",
+                        "members.MemberLink",
                         "members.MemberCommand"))
                 .should()
                 .dependOnClassesThat()

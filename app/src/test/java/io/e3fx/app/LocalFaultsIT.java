@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.changes.Task;
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.health.CompareTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.MemberView;
@@ -143,6 +144,14 @@ class LocalFaultsIT {
                 START,
                 () -> told.stream().anyMatch(update -> update instanceof WatchUpdate.Changed));
         byName.close();
+        driver.reveal("/k");
+        driver.await("it is selected", () -> driver.value().equals("new"));
+        driver.robot().interact(() -> driver.workspace().run(CompareTool.OPEN));
+        driver.await(
+                "only its copy is stale",
+                START,
+                () -> driver.count(".replica-stale #verdict-" + first) == 1 && driver.count(".replica-newest") == 2);
+        driver.open("keys");
 
         String second = readFrom();
         give(new Order.Pause(second));
@@ -154,8 +163,10 @@ class LocalFaultsIT {
         driver.await("the save says it too", START, () -> driver.shows("Not saved"));
 
         driver.open("overview");
-        driver.click("#menu-" + first);
-        driver.robot().clickOn("Heal");
+        driver.await(
+                "it is still isolated",
+                () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
+        driver.click("#heal-" + first);
         driver.open("keys");
         driver.await("live again", START, () -> driver.shows("Live"));
         driver.click("#save");

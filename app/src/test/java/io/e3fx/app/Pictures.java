@@ -9,6 +9,7 @@ import io.e3fx.app.exchange.ExchangeTool;
 import io.e3fx.app.experiments.ExperimentsTool;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.health.CompareTool;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.members.MembersViewModel;
@@ -27,6 +28,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.cluster.Order;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -280,6 +282,9 @@ class Pictures {
         picture("compact");
         hideDialog();
         picture("maintenance");
+        dialog("reclaim", MaintenanceTool.RECLAIM);
+        driver.open("overview");
+        picture("overview");
     }
 
     private void events() throws Exception {
@@ -507,6 +512,18 @@ class Pictures {
         driver.click("#kill-etcd2");
         driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
         picture("member-down");
+        driver.robot()
+                .interact(() -> driver.workspace()
+                        .members()
+                        .carryOut(new Order.Slow("etcd3", Duration.ofMillis(200), Duration.ofMinutes(1))));
+        driver.await("the fault", START, () -> driver.isUsable("#heal-etcd3"));
+        picture("fault");
+        run(CompareTool.OPEN);
+        driver.robot().interact(() -> ((TextInputControl) node("#replicas-key")).setText("/config/checkout/currency"));
+        fire("#replicas-read");
+        driver.await("each member", START, () -> driver.count(".replica") == 3);
+        picture("compare-members");
+        driver.open("overview");
         driver.click("#stop-all");
         driver.open("keys");
         driver.await("it is said", START, () -> says("stale.stopped"));

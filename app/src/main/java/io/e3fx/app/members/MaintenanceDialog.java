@@ -1,7 +1,9 @@
 package io.e3fx.app.members;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MaintenanceViewModel.Action;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.MemberView;
@@ -11,6 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -32,6 +35,7 @@ final class MaintenanceDialog extends RequestDialog {
     private final MaintenanceViewModel model;
     private final PageContext context;
     private final Consumer<Runnable> start;
+    private final long revision;
     private final TextField typed = new TextField();
     private final ChoiceBox<String> next = new ChoiceBox<>();
 
@@ -53,12 +57,23 @@ final class MaintenanceDialog extends RequestDialog {
         this.model = model;
         this.context = context;
         this.start = start;
+        this.revision = model.newestIndex();
         Label sentence = Nodes.label(text(".sentence"), "dialog-sentence");
         sentence.setWrapText(true);
         sentence.setMinHeight(Label.USE_PREF_SIZE);
         content().getChildren().add(sentence);
         typed.setId("maintenance-typed");
         switch (kind) {
+            case RECLAIM -> {
+                for (String step : List.of("compact", "defragment", "disarm")) {
+                    content()
+                            .getChildren()
+                            .add(sentence(
+                                    context.texts().get("maintenance.RECLAIM.step." + step, Texts.number(revision))));
+                }
+                action().getStyleClass().remove(Styles.ACCENT);
+                action().getStyleClass().add(Styles.DANGER);
+            }
             case COMPACT -> {
                 String newest = Long.toString(model.newestIndex());
                 typed.setText(newest);
@@ -81,13 +96,14 @@ final class MaintenanceDialog extends RequestDialog {
         return switch (kind) {
             case COMPACT, SNAPSHOT -> typed;
             case MOVE_LEADER -> next;
-            case DEFRAGMENT, DISARM -> action();
+            case RECLAIM, DEFRAGMENT, DISARM -> action();
         };
     }
 
     @Override
     protected void send() {
         switch (kind) {
+            case RECLAIM -> start(() -> model.reclaim(revision));
             case COMPACT -> compact();
             case DEFRAGMENT -> start(model::defragment);
             case SNAPSHOT -> snapshot();

@@ -22,8 +22,11 @@ public final class MaintenanceTool implements Tool {
     /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.SETTINGS, AppCommand.Place.CLUSTER);
 
+    /** Compacts, defragments and disarms NOSPACE, after a confirmation. */
+    public static final AppCommand RECLAIM = new AppCommand("reclaimSpace", Icon.REFRESH, AppCommand.Place.CLUSTER);
+
     /** What the menu has of it. */
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
+    public static final List<AppCommand> COMMANDS = List.of(OPEN, RECLAIM);
 
     private final Page page;
     private final MembersViewModel members;
@@ -48,7 +51,8 @@ public final class MaintenanceTool implements Tool {
                             panes.addClusterSection(ID, page.text("maintenance.title"), view);
                             commands.on(OPEN, () -> panes.open(ID));
                         },
-                        () -> commands.on(OPEN, () -> page.host().warn(page.text("maintenance.v2"))));
+                        () -> COMMANDS.forEach(command ->
+                                commands.on(command, () -> page.host().warn(page.text("maintenance.v2")))));
     }
 
     @Override
@@ -64,7 +68,15 @@ public final class MaintenanceTool implements Tool {
                 context.background(),
                 context.texts(),
                 context.sentences());
+        commands.on(RECLAIM, () -> {
+            if (page.safeguard().mayWrite()) {
+                commands.run(OPEN);
+                model.look(() -> askIfPossible(model, Action.RECLAIM));
+            }
+        });
+        // The palette finds RECLAIM in the menu.
         commands.offer(() -> Stream.of(Action.values())
+                .filter(action -> action != Action.RECLAIM)
                 .filter(action ->
                         action.isRead() || !page.safeguard().readOnlyProperty().get())
                 .map(action -> new PaletteAction(

@@ -11,15 +11,12 @@ import io.e3fx.app.session.ClusterMaintenance.Overview;
 import io.e3fx.app.session.ClusterMaintenance.Told;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.Maintenance.Alarm;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -41,7 +38,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     private final MaintenanceViewModel model;
     private final ObservableValue<Boolean> isReadOnly;
     private final Texts texts;
-    private final Banner alarms = new Banner();
+    private final Banner denial = new Banner();
     private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
     private final TableView<Told> table = new TableView<>();
     private final ProgressBar bar = new ProgressBar();
@@ -71,7 +68,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
             buttons.put(action, button);
             actions.getChildren().add(button);
         }
-        alarms.setId("maintenance-alarms");
+        denial.setId("maintenance-denial");
         buildTable();
         end = Nodes.button(Icon.STOP, texts.get("maintenance.end"), model::end, Styles.SMALL);
         end.setId("maintenance-end");
@@ -82,7 +79,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         HBox foot = new HBox(bar, state, end);
         foot.getStyleClass().add("pane-footer");
         setMinHeight(0);
-        setTop(new VBox(actions, alarms));
+        setTop(new VBox(actions, denial));
         setCenter(table);
         setBottom(foot);
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
@@ -101,6 +98,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
 
     private static Icon icon(Action action) {
         return switch (action) {
+            case RECLAIM -> Icon.REFRESH;
             case COMPACT -> Icon.MINIFY;
             case DEFRAGMENT -> Icon.LAY_OUT;
             case SNAPSHOT -> Icon.SAVE;
@@ -119,7 +117,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         table.getColumns().add(column("version", 100, told -> of(told, Maintenance.Status::version)));
         table.getColumns().add(column("bytes", 140, told -> of(told, one -> model.size(one.bytes()))));
         table.getColumns().add(column("inUse", 140, told -> of(told, one -> model.size(one.bytesInUse()))));
-        table.getColumns().add(column("quota", 200, told -> of(told, this::quota)));
+        table.getColumns().add(column("quota", 200, this::quota));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
 
@@ -136,9 +134,14 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         return told.status().map(text).orElse(NOTHING);
     }
 
-    private String quota(Maintenance.Status status) {
-        OptionalLong quota = status.quotaBytes();
-        return quota.isPresent() ? model.size(quota.getAsLong()) : texts.get("maintenance.quota.unknown");
+    private String quota(Told told) {
+        OptionalLong quota = told.quotaBytes();
+        if (quota.isEmpty()) {
+            return of(told, _ -> texts.get("maintenance.quota.unknown"));
+        }
+        return quota.getAsLong() == Long.MAX_VALUE
+                ? texts.get("maintenance.quota.none")
+                : model.size(quota.getAsLong());
     }
 
     private String role(Told told) {
@@ -161,36 +164,16 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         int chosen = table.getSelectionModel().getSelectedIndex();
         table.getItems().setAll(overview.members());
         table.getSelectionModel().select(chosen);
-        showAlarms(overview);
+        showDenial(overview);
         showPossible();
     }
 
-    private void showAlarms(Overview overview) {
-        List<Alarm.Kind> kinds =
-                overview.alarms().stream().map(Alarm::kind).distinct().sorted().toList();
-        if (!kinds.isEmpty()) {
-            alarms.say(
-                    Banner.Tone.DANGER,
-                    texts.join(
-                            kinds.stream().map(kind -> texts.get("maintenance.alarm." + kind, names(overview, kind)))),
-                    texts.join(kinds.stream().map(kind -> texts.get("maintenance.remedy." + kind))));
-        } else if (overview.isRefused()) {
-            alarms.say(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
+    private void showDenial(Overview overview) {
+        if (overview.isRefused()) {
+            denial.say(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
         } else {
-            alarms.hide();
+            denial.hide();
         }
-    }
-
-    private static String names(Overview overview, Alarm.Kind kind) {
-        return overview.alarms().stream()
-                .filter(alarm -> alarm.kind() == kind)
-                .map(alarm -> overview.members().stream()
-                        .map(Told::member)
-                        .filter(member -> member.id().equals(alarm.memberId()))
-                        .findFirst()
-                        .map(member -> member.name())
-                        .orElse(alarm.memberId()))
-                .collect(Collectors.joining(", "));
     }
 
     private void showPossible() {

@@ -31,6 +31,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     /** What can be done. */
     public enum Action {
+        RECLAIM,
         COMPACT,
         DEFRAGMENT,
         SNAPSHOT,
@@ -44,7 +45,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
         /** Whether it has steps after which it can be ended. */
         boolean hasSteps() {
-            return this == SNAPSHOT || this == DEFRAGMENT;
+            return this == SNAPSHOT || this == DEFRAGMENT || this == RECLAIM;
         }
     }
 
@@ -59,7 +60,6 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int NOT_IMPLEMENTED = 501;
-    private static final int MEGABYTE = 1_000_000;
 
     private final ClusterMaintenance maintenance;
     private final Supplier<ClusterView> cluster;
@@ -138,6 +138,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
             return false;
         }
         return switch (action) {
+            case RECLAIM -> newestIndex() > 0 && !overview.get().isRefused();
             case COMPACT, DEFRAGMENT, SNAPSHOT -> !overview.get().leaderLast().isEmpty();
             case MOVE_LEADER -> overview.get().leader().isPresent() && !heirs().isEmpty();
             case DISARM -> !overview.get().alarms().isEmpty();
@@ -164,6 +165,21 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 Action.COMPACT,
                 _ -> maintenance.compact(index),
                 () -> texts.get("maintenance.COMPACT.done", Texts.number(index)));
+    }
+
+    /** Compacts to this revision, defragments each member and disarms NOSPACE. */
+    public void reclaim(long revision) {
+        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
+        ClusterView members = cluster.get();
+        start(
+                Action.RECLAIM,
+                monitor -> maintenance.reclaim(members, revision, done, monitor),
+                () -> done.isEmpty()
+                        ? ""
+                        : texts.get(
+                                "maintenance.RECLAIM.done",
+                                Texts.number(revision),
+                                done.stream().map(this::sizes).collect(Collectors.joining(" "))));
     }
 
     /** Defragments all members that answer. */
@@ -241,12 +257,24 @@ public final class MaintenanceViewModel implements AutoCloseable {
             when status == NOT_IMPLEMENTED -> texts.get("maintenance.none");
             case Result.Failed(Problem problem) -> sentences.apply(problem) + partly(action, done);
             case Result.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
+            case Result.Unreachable(List<String> members) ->
+                texts.get("maintenance.RECLAIM.unreachable", String.join(", ", members));
+            case Result.OverQuota(String member, long bytes, long quotaBytes) ->
+                texts.join(
+                        texts.get("maintenance.RECLAIM.overQuota", member, size(bytes), size(quotaBytes)), done.get());
+            case Result.Disarmed(boolean isQuotaKnown) ->
+                texts.join(
+                        texts.get(
+                                isQuotaKnown
+                                        ? "maintenance.RECLAIM.disarmed"
+                                        : "maintenance.RECLAIM.disarmedUnchecked"),
+                        done.get());
         };
     }
 
     /** The members that were defragmented stay so. */
     private static String partly(Action action, Supplier<String> done) {
-        return action == Action.DEFRAGMENT ? "   " + done.get() : "";
+        return action == Action.DEFRAGMENT || action == Action.RECLAIM ? "   " + done.get() : "";
     }
 
     private String sizes(Defragmented member) {
@@ -256,9 +284,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     /** So many bytes in the unit that fits. */
     String size(long bytes) {
-        return bytes < MEGABYTE
-                ? texts.get("maintenance.kilobytes", bytes / 1000.0)
-                : texts.get("maintenance.megabytes", (double) bytes / MEGABYTE);
+        return ByteSizes.text(bytes, texts);
     }
 
     /** Carries the steps to the FX thread. */

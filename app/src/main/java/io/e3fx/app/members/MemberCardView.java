@@ -46,6 +46,8 @@ final class MemberCardView extends VBox {
     private final HBox stats;
     private final Label term = Nodes.label(NOTHING, "stat-value");
     private final Label raftIndex = Nodes.label(NOTHING, "stat-value");
+    private final FaultBadge faults;
+    private final Label lag = Nodes.label(NOTHING, "stat-value");
     private final Label etcdIndex = Nodes.label(NOTHING, "stat-value");
     private final Label latency = Nodes.label(NOTHING, "stat-value");
 
@@ -111,10 +113,12 @@ final class MemberCardView extends VBox {
         stats = new HBox(
                 stat("member.term", term),
                 stat("member.raftIndex", raftIndex),
+                stat("member.lag", lag),
                 stat("member.etcdIndex", etcdIndex),
                 stat("member.latency", latency));
         stats.getStyleClass().add("member-stats");
-        getChildren().addAll(head, stats, failure);
+        faults = new FaultBadge(model::heal, texts);
+        getChildren().addAll(head, stats, failure, faults);
         setFocusTraversable(false);
     }
 
@@ -122,7 +126,7 @@ final class MemberCardView extends VBox {
         return memberName;
     }
 
-    void show(MembersViewModel.Card card) {
+    void show(MembersViewModel.Card card, OptionalLong lagEntries, List<InjectedFault> injected) {
         MemberView member = card.member();
         MemberLook look = MemberLook.of(card, texts, clock.instant());
         look.style(this);
@@ -131,6 +135,8 @@ final class MemberCardView extends VBox {
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
         term.setText(text(member.raftTerm()));
         raftIndex.setText(text(member.raftIndex()));
+        lag.setText(text(lagEntries));
+        faults.show(injected, clock.instant());
         etcdIndex.setText(text(member.etcdIndex()));
         latency.setText(member.latency().map(MemberCardView::millis).orElse(NOTHING));
         failure.setText(card.failure().orElse(""));

@@ -8,33 +8,38 @@ import io.e3fx.app.fx.Ticking;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** A card for each member, and the buttons that add a member to a local cluster or stop it. */
-final class MemberCards extends VBox implements AutoCloseable {
+/** The topology of the members, and the buttons that add a member to a local cluster or stop it. */
+public final class MemberCards extends VBox implements AutoCloseable {
 
     private final MembersViewModel model;
     private final Texts texts;
     private final InstantSource clock;
     private final Consumer<String> copyUrl;
     private final MemberOrders orders;
-    private final FlowPane cards = new FlowPane();
+    private final TopologyPane cards;
     private final Button add;
     private final Button stopAll;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    MemberCards(
+    /**
+     * Shows the model while it is in a scene.
+     *
+     * @param showLog shows the log of the member of this name
+     * @param maintenance leads to the maintenance of the members
+     */
+    public MemberCards(
             MembersViewModel model,
             Consumer<String> copyUrl,
             Consumer<String> showLog,
+            Button maintenance,
             Texts texts,
             InstantSource clock) {
         this.model = model;
@@ -42,16 +47,18 @@ final class MemberCards extends VBox implements AutoCloseable {
         this.texts = texts;
         this.clock = clock;
         orders = new MemberOrders(model, showLog, texts);
+        cards = new TopologyPane(this::card, model::heal, texts);
         getStyleClass().add("members");
         add = Nodes.button(
                 Icon.ADD, texts.get("members.add"), () -> orders.add(getScene().getWindow()), Styles.SMALL);
         add.setId("add-member");
         stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), model::stopAll, Styles.SMALL);
         stopAll.setId("stop-all");
-        HBox title = new HBox(Nodes.label(texts.get("members.title"), "section-title"), Nodes.spacer(), add, stopAll);
+        HBox title = new HBox(
+                Nodes.label(texts.get("members.title"), "section-title"), Nodes.spacer(), maintenance, add, stopAll);
         title.setAlignment(Pos.CENTER_LEFT);
         title.getStyleClass().add("members-title");
-        cards.getStyleClass().add("member-cards");
+
         ScrollPane scroll = new ScrollPane(cards);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().addAll("edge-to-edge", "member-scroll");
@@ -80,17 +87,7 @@ final class MemberCards extends VBox implements AutoCloseable {
         if (getScene() == null) {
             return;
         }
-        List<MembersViewModel.Card> shown = model.cardsProperty().get();
-        List<String> names = shown.stream().map(card -> card.member().name()).toList();
-        List<String> present = cards.getChildren().stream()
-                .map(card -> ((MemberCardView) card).memberName())
-                .toList();
-        if (!names.equals(present)) {
-            cards.getChildren().setAll(names.stream().map(this::card).toList());
-        }
-        for (int place = 0; place < shown.size(); place++) {
-            ((MemberCardView) cards.getChildren().get(place)).show(shown.get(place));
-        }
+        cards.show(model.cardsProperty().get(), model.faultsProperty().get(), clock.instant());
         Nodes.show(stopAll, model.isLocal());
         Nodes.show(add, model.isLocal());
         add.setDisable(model.isBusy());

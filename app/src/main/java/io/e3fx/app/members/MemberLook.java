@@ -28,6 +28,9 @@ record MemberLook(Icon icon, String word, String styleClass) {
         if (card.failure().isPresent()) {
             return new MemberLook(Icon.DOWN, texts.get("role.failed"), "down");
         }
+        if (card.member().isLearner() && card.member().standing().isInTouch()) {
+            return new MemberLook(Icon.FOLLOWER, texts.get("role.learner"), "starting");
+        }
         return switch (card.member().standing()) {
             case LEADER -> new MemberLook(Icon.LEADER, texts.get("role.leader"), "leader");
             case FOLLOWER -> new MemberLook(Icon.FOLLOWER, texts.get("role.follower"), "follower");

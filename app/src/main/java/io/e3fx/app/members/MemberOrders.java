@@ -42,7 +42,7 @@ final class MemberOrders {
             case RESUME -> model.carryOut(new Order.Resume(member));
             case ISOLATE -> model.carryOut(new Order.Isolate(member, FAULT));
             case SLOW -> model.carryOut(new Order.Slow(member, DELAY, FAULT));
-            case HEAL -> model.carryOut(new Order.Heal(Optional.of(member)));
+            case HEAL -> model.heal(member);
             case LOG -> showLog.accept(member);
             case WIPE ->
                 ask(

@@ -115,6 +115,11 @@ public final class MembersViewModel {
         refresh();
     }
 
+    /** Ends the injected faults of a local member. */
+    public void heal(String name) {
+        carryOut(new Order.Heal(Optional.of(name)));
+    }
+
     /** Stops all members on this machine. */
     public void stopAll() {
         actions.stopAll();

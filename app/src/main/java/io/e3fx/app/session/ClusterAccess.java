@@ -42,7 +42,8 @@ public record ClusterAccess(
         char separator) {
 
     /** Files for TLS, and what was read from them. */
-    public record Tls(TlsFiles files, SSLContext context, Optional<String> commonName) {
+    public record Tls(
+            TlsFiles files, SSLContext context, Optional<String> commonName, Optional<Validity> clientCertificate) {
 
         /**
          * Reads the files; waits for the disk.
@@ -51,7 +52,11 @@ public record ClusterAccess(
          * @throws IOException with the path in its message
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
-            return new Tls(files, files.context(password), files.commonName(password));
+            return new Tls(
+                    files,
+                    files.context(password),
+                    files.commonName(password),
+                    files.clientCertificate(password).map(Validity::of));
         }
     }
 

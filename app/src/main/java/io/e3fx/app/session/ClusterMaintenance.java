@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads and maintains the members' data. Each method returns when its work is done, which may take minutes. Thread-safe. */
 public final class ClusterMaintenance {
@@ -27,7 +28,7 @@ public final class ClusterMaintenance {
      *
      * @param status absent when it doesn't answer, or not to this user
      */
-    public record Told(MemberView member, Optional<Maintenance.Status> status) {}
+    public record Told(MemberView member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
 
     /**
      * The status of all members' data. Immutable.
@@ -98,10 +99,28 @@ public final class ClusterMaintenance {
 
         /** The file could not be written. */
         record NotWritten(String details) implements Result {}
+
+        /** Nothing was changed, because these members do not respond. */
+        record Unreachable(List<String> members) implements Result {}
+
+        /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
+        record OverQuota(String member, long bytes, long quotaBytes) implements Result {}
+
+        /** The space is reclaimed and NOSPACE is disarmed; without a known quota, it may come back with the next write. */
+        record Disarmed(boolean isQuotaKnown) implements Result {}
     }
 
     /** What a defragmentation has made of a member's database. */
     public record Defragmented(String member, long bytesBefore, long bytesAfter) {}
+
+    /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
+    public interface Quotas {
+        /** Does not block. */
+        OptionalLong cached(MemberView member);
+
+        /** Reads it from the member. */
+        OptionalLong read(MemberView member) throws InterruptedException;
+    }
 
     private interface Work {
         Result run() throws EtcdException, IOException, InterruptedException;
@@ -109,13 +128,15 @@ public final class ClusterMaintenance {
 
     private final Maintenance maintenance;
     private final Maintenance questions;
+    private final Quotas quotas;
 
     /**
      * Creates it with a client for the work and one for questions.
      *
      * @param questions has short limits
      */
-    public ClusterMaintenance(Maintenance maintenance, Maintenance questions) {
+    public ClusterMaintenance(Maintenance maintenance, Maintenance questions, Quotas quotas) {
+        this.quotas = quotas;
         this.maintenance = maintenance;
         this.questions = questions;
     }
@@ -137,7 +158,7 @@ public final class ClusterMaintenance {
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
-            members.add(new Told(member, status));
+            members.add(new Told(member, status, quotas.cached(member)));
         }
         return new Overview(members, isRefused);
     }
@@ -188,13 +209,20 @@ public final class ClusterMaintenance {
                 }
                 MemberView member = members.get(i).member();
                 monitor.at(member.name(), (double) i / members.size());
-                long before = maintenance.status(endpoint(member)).bytes();
-                maintenance.defragment(endpoint(member));
-                long after = maintenance.status(endpoint(member)).bytes();
-                done.add(new Defragmented(member.name(), before, after));
+                done.add(SpaceReclaim.defragment(maintenance, member));
             }
             return new Result.Done();
         });
+    }
+
+    /**
+     * Compacts to a revision, defragments one member at a time with the leader last, and disarms NOSPACE unless a member is
+     * still over its quota. The first failure ends it.
+     *
+     * @param done gets the result of each member
+     */
+    public Result reclaim(ClusterView cluster, long revision, List<Defragmented> done, Monitor monitor) {
+        return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));
     }
 
     /** Saves a member's database in a file, which is there only when it is whole. One of that name is replaced. */
@@ -246,7 +274,7 @@ public final class ClusterMaintenance {
     }
 
     /** Members that are up have an address. */
-    private static Endpoint endpoint(MemberView member) {
+    static Endpoint endpoint(MemberView member) {
         return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

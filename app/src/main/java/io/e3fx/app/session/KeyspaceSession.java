@@ -72,6 +72,16 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Serializable reads from individual members. */
+    default Optional<MemberReads> memberReads() {
+        return Optional.empty();
+    }
+
+    /** A member's quota and certificate as last probed; absent before the first probe has ended. Does not block. */
+    default Optional<MemberFacts> facts(MemberView member) {
+        return Optional.empty();
+    }
+
     /** The users and roles. */
     default Optional<ClusterAccounts> accounts() {
         return Optional.empty();

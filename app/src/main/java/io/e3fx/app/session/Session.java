@@ -46,6 +46,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final WatchLoop watch;
     private final MemberPoll poll;
     private final EtcdWriteProbe writeProbe;
+    private final MemberProbes probes;
 
     /**
      * Creates it; {@link #start()} connects. The session calls the listeners on threads of its own.
@@ -97,7 +98,11 @@ public final class Session implements KeyspaceSession, RawRequests {
                 Thread.ofVirtual().name("session-", 0).factory());
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = new EtcdKeys(client, access, cluster, watch::restart);
-        this.poll = new MemberPoll(pollClient, access, watch, executor, clock, members, standings.andThen(this::use));
+        this.probes =
+                new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
+        Consumer<ClusterView> probing = probes::refresh;
+        this.poll = new MemberPoll(
+                pollClient, access, watch, executor, clock, probing.andThen(members), standings.andThen(this::use));
     }
 
     @Override
@@ -197,8 +202,18 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterMaintenance> maintenance() {
         return client instanceof V3Client doing && pollClient instanceof V3Client asking
-                ? Optional.of(new ClusterMaintenance(doing.maintenance(), asking.maintenance()))
+                ? Optional.of(new ClusterMaintenance(doing.maintenance(), asking.maintenance(), probes))
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<MemberReads> memberReads() {
+        return Optional.of(MemberReads.of(pollClient));
+    }
+
+    @Override
+    public Optional<MemberFacts> facts(MemberView member) {
+        return probes.facts(member);
     }
 
     @Override

@@ -71,6 +71,21 @@ final class TlsProbe {
         }
     }
 
+    /** The validity of a server's certificate, even of an expired one; absent if no handshake succeeds. */
+    Optional<Validity> validity(Endpoint endpoint) {
+        try {
+            InetAddress address = InetAddress.getByName(host(endpoint));
+            try {
+                SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
+                return Optional.of(Validity.of(handshake(used, endpoint, address, false)));
+            } catch (SSLException _) {
+                return Optional.of(Validity.of(handshake(trustingAll(), endpoint, address, false)));
+            }
+        } catch (IOException | GeneralSecurityException _) {
+            return Optional.empty();
+        }
+    }
+
     /** The host as names in certificates are written: without the brackets of IPv6. */
     static String host(Endpoint endpoint) {
         String host = endpoint.host();

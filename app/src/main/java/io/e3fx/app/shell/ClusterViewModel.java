@@ -8,6 +8,7 @@ import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Subscriptions;
+import io.e3fx.app.health.HealthViewModel;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.leases.LeasesViewModel;
 import io.e3fx.app.local.LocalMembers;
@@ -55,6 +56,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final MarkedKeys watched = new MarkedKeys();
     private final MembersViewModel members;
     private final TimelineViewModel timeline;
+    private final HealthViewModel health;
     private final RequestsViewModel requests;
     private final Optional<LeasesViewModel> leases;
     private final Optional<LogsViewModel> logs;
@@ -79,6 +81,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<ClusterView> views = new FxBatch<>(mailbox, members::accept);
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
         session = opener.open(updates::add, views::add, sent::add);
+        health = new HealthViewModel(session, context.texts(), context.clock());
+        Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
+        subscriptions.add(members.clusterProperty().subscribe(checkHealth));
+        subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), context.clock()));
         logs = memberActions instanceof LocalMembers here
                 ? Optional.of(new LogsViewModel(here.local(), context.background()))
@@ -143,6 +149,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The keys and directories of which a person is told when somebody else changes them. */
     public MarkedKeys watched() {
         return watched;
+    }
+
+    /** The findings about the cluster's health. */
+    public HealthViewModel health() {
+        return health;
     }
 
     /** The members. */

@@ -60,12 +60,16 @@ final class StatusLine {
             return;
         }
         ConnectionStatus status = workspace.get().cluster().statusProperty().get();
-        light(Optional.of(status.state()));
+        Optional<String> problem = workspace.get().cluster().health().criticalProblem();
+        boolean isImpaired = status.state() == ConnectionStatus.State.LIVE && problem.isPresent();
+        light(Optional.of(isImpaired ? ConnectionStatus.State.OUTDATED : status.state()));
         word.setText(
                 switch (status.state()) {
                     case CONNECTING -> texts.get("status.connecting");
                     case CATCHING_UP -> texts.get("status.catchingUp");
-                    case LIVE -> texts.get("status.live");
+                    case LIVE ->
+                        problem.map(title -> texts.get("status.liveWithProblem", title))
+                                .orElseGet(() -> texts.get("status.live"));
                     case OUTDATED -> texts.get("status.outdated");
                     case STALE -> texts.get("status.stale", age(status));
                 });

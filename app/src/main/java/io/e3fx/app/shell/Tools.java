@@ -5,12 +5,13 @@ import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.exchange.ExchangeTool;
 import io.e3fx.app.experiments.ExperimentsTool;
+import io.e3fx.app.health.CompareTool;
+import io.e3fx.app.health.OverviewTool;
 import io.e3fx.app.leases.LeasesTool;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.members.MemberPaletteTool;
-import io.e3fx.app.members.OverviewTool;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Page;
@@ -48,7 +49,10 @@ final class Tools {
             Kind.of(
                     List.of(),
                     (page, of) -> new OverviewTool(
-                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
+                            page,
+                            of.members(),
+                            of.health(),
+                            member -> of.logs().ifPresent(logs -> logs.choose(member)))),
             Kind.of(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
             Kind.of(
                     ExperimentsTool.COMMANDS,
@@ -58,6 +62,10 @@ final class Tools {
                             new ClusterTexts(page.context().texts())::sentence,
                             () -> TimelineChart.lanes(
                                     of.timeline(), page.context().texts()))),
+            Kind.needing(
+                    KeyspaceSession::memberReads,
+                    CompareTool.COMMANDS,
+                    (page, of, reads) -> new CompareTool(page, of.members(), reads)),
             Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),

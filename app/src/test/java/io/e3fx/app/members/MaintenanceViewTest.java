@@ -52,11 +52,9 @@ class MaintenanceViewTest {
     }
 
     @Test
-    void anAlarmIsToldWithWhatToDoAndIsDisarmed(FxRobot robot) {
+    void anAlarmIsDisarmed(FxRobot robot) {
         members.alarms = List.of(new Alarm("2", Alarm.Kind.NOSPACE));
         show(robot);
-        assertThat(shows(robot, "the cluster is rejecting writes (etcd2)")).isTrue();
-        assertThat(shows(robot, "compact the history, defragment the members")).isTrue();
         robot.clickOn("#maintenance-DISARM");
         assertThat(asked).containsExactly(Action.DISARM);
         robot.interact(model::disarm);
@@ -98,7 +96,7 @@ class MaintenanceViewTest {
         Texts texts = Texts.load();
         robot.interact(() -> {
             model = new MaintenanceViewModel(
-                    new ClusterMaintenance(members, members),
+                    new ClusterMaintenance(members, members, members),
                     () -> cluster,
                     new Background(Runnable::run, new FxMailbox(Platform::runLater)),
                     texts,

@@ -7,11 +7,13 @@ import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.ClusterMaintenance.Result;
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.Maintenance.Alarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterMaintenanceTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
-    private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members);
+    private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members, members);
     private final ClusterView cluster = new ClusterView(
             List.of(
                     member(1, Standing.LEADER),
@@ -27,7 +29,44 @@ class ClusterMaintenanceTest {
                     member(3, Standing.FOLLOWER),
                     member(4, Standing.FOLLOWER)),
             Optional.empty());
+    private final ClusterView connected =
+            new ClusterView(List.of(member(1, Standing.LEADER), member(3, Standing.FOLLOWER)), Optional.empty());
     private final List<Defragmented> done = new ArrayList<>();
+
+    @Test
+    void reclaimCompactsAndDefragmentsEachMemberThenDisarmsOnlyNospace() {
+        members.quotaBytes = OptionalLong.of(500_001);
+        members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE), new Alarm("3", Alarm.Kind.CORRUPT));
+
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Result.Disarmed(true));
+
+        assertThat(members.done)
+                .containsExactly("compact 7 at 3", "defragment 3", "compact 7 at 1", "defragment 1", "disarm NOSPACE");
+    }
+
+    @Test
+    void reclaimKeepsTheAlarmOverQuotaOrWhenCancelled() {
+        members.quotaBytes = OptionalLong.of(500_000);
+        members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
+
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9)))
+                .isEqualTo(new Result.OverQuota("etcd3", 500_000, 500_000));
+        members.quotaBytes = OptionalLong.empty();
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(1))).isEqualTo(new Result.Ended());
+        assertThat(members.alarms).hasSize(1);
+
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Result.Disarmed(false));
+    }
+
+    @Test
+    void reclaimDiscardsNoHistoryIfItCannotFinish() {
+        assertThat(maintenance.reclaim(cluster, 7, done, endedAfter(9)))
+                .isEqualTo(new Result.Unreachable(List.of("etcd2")));
+        members.refuses = true;
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isInstanceOf(Result.Failed.class);
+
+        assertThat(members.done).isEmpty();
+    }
 
     @Test
     void theLeaderIsDefragmentedLastAndWhoIsDownNotAtAll() {

@@ -268,7 +268,7 @@ class ConnectionCheckTest {
         return new ClusterAccess(
                 List.of(endpoint("https")),
                 Optional.empty(),
-                Optional.of(new ClusterAccess.Tls(none, context, Optional.empty())),
+                Optional.of(new ClusterAccess.Tls(none, context, Optional.empty(), Optional.empty())),
                 AddressMap.NONE);
     }
 

@@ -15,7 +15,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Members that note what they are told to do. Each is at a port of its own: etcd1 at 1. */
-public final class FakeMaintenance implements Maintenance {
+public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Quotas {
+
+    /** The quota of each member. */
+    public OptionalLong quotaBytes = OptionalLong.empty();
 
     /** What was done, in order. */
     public final List<String> done = new ArrayList<>();
@@ -51,6 +54,26 @@ public final class FakeMaintenance implements Maintenance {
     public void compact(long index) throws EtcdException {
         check();
         done.add("compact " + index);
+    }
+
+    @Override
+    public void compactPhysically(Endpoint member, long revision) {
+        done.add("compact " + revision + " at " + member.port());
+    }
+
+    @Override
+    public void requireRoot() throws EtcdException {
+        check();
+    }
+
+    @Override
+    public OptionalLong cached(MemberView member) {
+        return quotaBytes;
+    }
+
+    @Override
+    public OptionalLong read(MemberView member) {
+        return quotaBytes;
     }
 
     @Override

@@ -67,6 +67,15 @@ public interface Maintenance {
      */
     void compact(long index) throws EtcdException, InterruptedException;
 
+    /**
+     * Compacts, and waits until this member has removed the history from its database, so that {@link #defragment} frees
+     * it. etcd waits for that even if it then rejects the revision as {@link #compact} does.
+     */
+    void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException;
+
+    /** Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but only root defragment. */
+    void requireRoot() throws EtcdException, InterruptedException;
+
     /** Gives back what a member's database has free. The member may answer nothing else until that is done, which may take minutes. */
     void defragment(Endpoint member) throws EtcdException, InterruptedException;
 

@@ -80,21 +80,34 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
-    /** The common name of the client certificate; absent without one. Reads the files. */
-    public Optional<String> commonName(String password) throws IOException {
+    /** The client certificate; absent without one. Reads the files. */
+    public Optional<X509Certificate> clientCertificate(String password) throws IOException {
         try {
             KeyStore store = clientKeys(password);
             for (String alias : Collections.list(store.aliases())) {
                 if (store.getCertificate(alias) instanceof X509Certificate own) {
-                    return new LdapName(own.getSubjectX500Principal().getName())
-                            .getRdns().stream()
-                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                                    .map(part -> part.getValue().toString())
-                                    .reduce((_, last) -> last);
+                    return Optional.of(own);
                 }
             }
             return Optional.empty();
-        } catch (GeneralSecurityException | InvalidNameException e) {
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
+    /** The common name of the client certificate; absent without one. Reads the files. */
+    public Optional<String> commonName(String password) throws IOException {
+        Optional<X509Certificate> own = clientCertificate(password);
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return new LdapName(own.get().getSubjectX500Principal().getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .map(part -> part.getValue().toString())
+                            .reduce((_, last) -> last);
+        } catch (InvalidNameException e) {
             throw new IOException("cannot use the certificates: " + e.getMessage(), e);
         }
     }

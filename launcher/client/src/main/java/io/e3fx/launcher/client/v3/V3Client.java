@@ -446,6 +446,17 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 .map(found -> isRoot || (!below.isEmpty() && found.getKvsCount() > 0));
     }
 
+    /** Reads one key from the responding member's own store, without a quorum and without its TTL. */
+    public Reply<Optional<KeyNode>> readSerializable(Key key) throws EtcdException, InterruptedException {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(Pairs.bytes(key.bytes()))
+                .setSerializable(true)
+                .build();
+        return calls.ask(V3Method.RANGE, request)
+                .map(found ->
+                        found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair, Optional.empty())));
+    }
+
     @Override
     public long newestIndex(Key directory) throws EtcdException, InterruptedException {
         return exists(Key.ROOT).etcdIndex().orElse(0);

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
+import io.e3fx.messages.AuthUserListRequest;
 import io.e3fx.messages.CompactionRequest;
 import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.messages.MoveLeaderRequest;
@@ -65,6 +66,22 @@ final class V3Maintenance implements Maintenance {
         calls.ask(
                 V3Method.COMPACT,
                 CompactionRequest.newBuilder().setRevision(index).build());
+    }
+
+    @Override
+    public void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException {
+        calls.patient(member)
+                .ask(
+                        V3Method.COMPACT,
+                        CompactionRequest.newBuilder()
+                                .setRevision(revision)
+                                .setPhysical(true)
+                                .build());
+    }
+
+    @Override
+    public void requireRoot() throws EtcdException, InterruptedException {
+        calls.ask(V3Method.USERS, AuthUserListRequest.getDefaultInstance());
     }
 
     @Override

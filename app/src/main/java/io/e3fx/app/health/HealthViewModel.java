@@ -1,0 +1,79 @@
+package io.e3fx.app.health;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.MemberFacts;
+import io.e3fx.app.session.Problem;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Evaluates each poll of the members. Sends no requests. Confined to the FX thread. */
+public final class HealthViewModel {
+
+    private final KeyspaceSession session;
+    private final Texts texts;
+    private final InstantSource clock;
+    private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
+    private HealthHistory history = HealthHistory.EMPTY;
+
+    /** Starts with the health unknown. */
+    public HealthViewModel(KeyspaceSession session, Texts texts, InstantSource clock) {
+        this.session = session;
+        this.texts = texts;
+        this.clock = clock;
+        accept(ClusterView.NOTHING, ConnectionStatus.CONNECTING);
+    }
+
+    /** All findings, the most severe first. */
+    ReadOnlyObjectProperty<List<FindingText>> findingsProperty() {
+        return findings.getReadOnlyProperty();
+    }
+
+    /** The critical findings, except a lost quorum while the banner of the stale connection reports it. */
+    ReadOnlyObjectProperty<List<FindingText>> bannersProperty() {
+        return banners.getReadOnlyProperty();
+    }
+
+    /** The title of the first critical finding. */
+    public Optional<String> criticalProblem() {
+        return banners.get().stream().findFirst().map(FindingText::title);
+    }
+
+    /** Takes a poll of the members, and the state of the watch at that time. */
+    public void accept(ClusterView cluster, ConnectionStatus status) {
+        Instant now = clock.instant();
+        history = history.after(cluster, now);
+        Map<String, MemberFacts> facts = new HashMap<>();
+        cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
+        List<Finding> found = new Observations(
+                        cluster,
+                        history,
+                        facts,
+                        session.access().tls().flatMap(ClusterAccess.Tls::clientCertificate),
+                        cluster.upCount() > 0
+                                && status.problem()
+                                        .filter(Problem.NoQuorum.class::isInstance)
+                                        .isPresent(),
+                        now)
+                .findings();
+        boolean isStale = status.state() == ConnectionStatus.State.STALE;
+        findings.set(found.stream()
+                .map(finding -> FindingText.of(finding, now, texts))
+                .toList());
+        banners.set(found.stream()
+                .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
+                .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
+                .map(finding -> FindingText.of(finding, now, texts))
+                .toList());
+    }
+}

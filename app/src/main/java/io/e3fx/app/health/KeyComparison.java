@@ -1,0 +1,87 @@
+package io.e3fx.app.health;
+
+import io.e3fx.app.session.MemberReads.Replica;
+import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares one key across members. */
+final class KeyComparison {
+
+    /** How a member's copy relates to the newest one that was read. */
+    enum Verdict {
+        NEWEST,
+        /** The member has not applied the latest change of the key. */
+        STALE,
+        /** Members at the same revision disagree, which replication cannot explain. */
+        DIVERGED,
+        UNREADABLE
+    }
+
+    /** The result of reading from one member. */
+    record Read(MemberView member, Result<Replica> result) {
+
+        Optional<Replica> replica() {
+            return result instanceof Result.Done<Replica>(Replica replica) ? Optional.of(replica) : Optional.empty();
+        }
+
+        Optional<Problem> problem() {
+            return result instanceof Result.Failed<Replica>(Problem problem) ? Optional.of(problem) : Optional.empty();
+        }
+
+        Optional<KeyNode> node() {
+            return replica().flatMap(Replica::node);
+        }
+    }
+
+    record Column(Read read, Verdict verdict) {}
+
+    @FunctionalInterface
+    interface Reader {
+        Result<Replica> read(MemberView member) throws InterruptedException;
+    }
+
+    private KeyComparison() {}
+
+    /** A member that looks stale is read again, because the key may have been written between the first reads. */
+    static List<Column> compare(List<MemberView> members, Reader reader) throws InterruptedException {
+        List<Read> reads = new ArrayList<>();
+        for (MemberView member : members) {
+            reads.add(new Read(member, reader.read(member)));
+        }
+        List<Replica> replicas =
+                reads.stream().flatMap(read -> read.replica().stream()).toList();
+        List<Column> columns = new ArrayList<>();
+        for (Read first : reads) {
+            Read read = verdict(first, replicas) == Verdict.STALE
+                    ? new Read(first.member(), reader.read(first.member()))
+                    : first;
+            columns.add(new Column(read, verdict(read, replicas)));
+        }
+        return columns;
+    }
+
+    private static Verdict verdict(Read read, List<Replica> all) {
+        if (read.replica().isEmpty()) {
+            return Verdict.UNREADABLE;
+        }
+        Replica own = read.replica().get();
+        if (all.stream().anyMatch(other -> other.storeRevision() == own.storeRevision() && !isSame(own, other))) {
+            return Verdict.DIVERGED;
+        }
+        Replica newest = all.stream()
+                .max(Comparator.comparingLong(Replica::storeRevision))
+                .orElse(own);
+        return own.storeRevision() < newest.storeRevision() && !isSame(own, newest) ? Verdict.STALE : Verdict.NEWEST;
+    }
+
+    private static boolean isSame(Replica one, Replica other) {
+        return one.node().map(KeyNode::modRevision).equals(other.node().map(KeyNode::modRevision))
+                && one.node().flatMap(KeyNode::value).equals(other.node().flatMap(KeyNode::value));
+    }
+}

@@ -1,0 +1,61 @@
+package io.e3fx.app.health;
+
+import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+/** Health, then the topology. Health has a fixed size, so that a new finding moves no Kill button under the pointer. */
+final class OverviewView extends BorderPane {
+
+    private static final double MIN_WIDTH_SIDE_BY_SIDE = 1100;
+
+    private final Texts texts;
+    private final Label verdict = Nodes.label("", "health-verdict");
+    private final Label explanation = Nodes.label("", "remark");
+    private final VBox summary = new VBox(verdict, explanation);
+
+    OverviewView(HealthViewModel health, FindingsView findings, Node topology, Texts texts) {
+        this.texts = texts;
+        verdict.setId("health-verdict");
+        verdict.setGraphic(new IconView(Icon.CHECK));
+        explanation.setWrapText(true);
+        explanation.setMinHeight(USE_PREF_SIZE);
+        summary.getStyleClass().add("health-summary");
+        VBox column = new VBox(Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
+        column.getStyleClass().add("health-column");
+        ScrollPane scroll = new ScrollPane(column);
+        scroll.setFitToWidth(true);
+        scroll.getStyleClass().addAll("edge-to-edge", "health");
+        setMinSize(0, 0);
+        setCenter(topology);
+        widthProperty()
+                .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
+                .subscribe(isNarrow -> {
+                    // First among the children, and so in the order of the Tab key.
+                    setCenter(null);
+                    setLeft(null);
+                    setTop(isNarrow ? scroll : null);
+                    setLeft(isNarrow ? null : scroll);
+                    setCenter(topology);
+                });
+        health.findingsProperty().subscribe(all -> {
+            summarize(all);
+            findings.show(all);
+        });
+    }
+
+    private void summarize(List<FindingText> findings) {
+        String text = findings.isEmpty() ? "health.healthy" : "health.noProblems";
+        verdict.setText(texts.get(text));
+        explanation.setText(texts.get(text + ".sentence"));
+        Nodes.style(summary, "healthy", findings.isEmpty());
+        Nodes.show(summary, findings.stream().allMatch(FindingText::isMinorGap));
+    }
+}

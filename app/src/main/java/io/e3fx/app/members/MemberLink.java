@@ -1,0 +1,66 @@
+package io.e3fx.app.members;
+
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.MemberView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The link between two members, as far as their status and the injected faults reveal it.
+ *
+ * @param from the index of one member in {@link ClusterView#members}
+ * @param to that of the other, which is higher
+ * @param fault the injected fault that affects it most
+ * @param lag the follower's, on a link that replicates
+ */
+record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, OptionalLong lag) {
+
+    enum State {
+        /** The leader sends its log over it. */
+        REPLICATING,
+        /** It is needed only in elections, or nothing is known. */
+        IDLE,
+        DELAYED,
+        PARTITIONED
+    }
+
+    /** All pairs of members, in a stable order. */
+    static List<MemberLink> of(ClusterView cluster, List<InjectedFault> faults) {
+        List<MemberLink> links = new ArrayList<>();
+        for (int to = 1; to < cluster.members().size(); to++) {
+            for (int from = 0; from < to; from++) {
+                links.add(between(from, to, cluster, faults));
+            }
+        }
+        return links;
+    }
+
+    private static MemberLink between(int from, int to, ClusterView cluster, List<InjectedFault> faults) {
+        MemberView a = cluster.members().get(from);
+        MemberView b = cluster.members().get(to);
+        Optional<InjectedFault> fault = faults.stream()
+                .filter(each -> affects(each, a, b) || affects(each, b, a))
+                .min(Comparator.comparing(InjectedFault::kind));
+        if (fault.isPresent()) {
+            State state = fault.get().kind() == InjectedFault.Kind.PARTITION ? State.PARTITIONED : State.DELAYED;
+            return new MemberLink(from, to, state, fault, OptionalLong.empty());
+        }
+        Optional<MemberView> follower = cluster.leader()
+                .filter(leader -> leader.equals(a) || leader.equals(b))
+                .map(leader -> leader.equals(a) ? b : a)
+                .filter(member -> member.standing().isInTouch());
+        return new MemberLink(
+                from,
+                to,
+                follower.isPresent() ? State.REPLICATING : State.IDLE,
+                fault,
+                follower.map(cluster::lag).orElse(OptionalLong.empty()));
+    }
+
+    private static boolean affects(InjectedFault fault, MemberView member, MemberView peer) {
+        return fault.member().equals(member.name()) && fault.affects(peer.id());
+    }
+}

@@ -1,0 +1,148 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.RequestListener;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v2.V2Client;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads and caches {@link MemberFacts}. {@code /metrics} is large, so a member is probed every 15 minutes, and sooner only
+ * after it was down or the probe failed. Thread-safe.
+ */
+final class MemberProbes implements ClusterMaintenance.Quotas {
+
+    private static final Duration INTERVAL = Duration.ofMinutes(15);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(3);
+    private static final Duration AFTER_RESTART = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long MAX_METRICS_BYTES = 4 << 20;
+    private static final Pattern QUOTA = Pattern.compile(
+            "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
+
+    private record Probe(Instant at, boolean wasDown, boolean isComplete, Optional<MemberFacts> facts) {}
+
+    private final ClusterAccess access;
+    private final RequestListener listener;
+    private final Executor executor;
+    private final InstantSource clock;
+    private final Map<String, Probe> probes = new HashMap<>();
+
+    MemberProbes(ClusterAccess access, RequestListener listener, Executor executor, InstantSource clock) {
+        this.access = access;
+        this.listener = listener;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    /** Starts the probes that are due, and forgets removed members. Does not block. */
+    synchronized void refresh(ClusterView cluster) {
+        if (!cluster.members().isEmpty()) {
+            probes.keySet()
+                    .retainAll(cluster.members().stream().map(MemberView::id).toList());
+        }
+        for (MemberView member : cluster.members()) {
+            boolean isDown = !member.standing().isUp();
+            Probe last = probes.get(member.id());
+            if (last == null || isDue(last, isDown)) {
+                probes.put(member.id(), new Probe(clock.instant(), isDown, false, facts(member)));
+                executor.execute(() -> probe(member));
+            } else if (isDown) {
+                probes.put(member.id(), new Probe(last.at(), true, last.isComplete(), last.facts()));
+            }
+        }
+    }
+
+    private boolean isDue(Probe last, boolean isDown) {
+        Duration interval = last.isComplete() ? INTERVAL : AFTER_FAILURE;
+        return clock.instant().isAfter(last.at().plus(last.wasDown() && !isDown ? AFTER_RESTART : interval));
+    }
+
+    /** Absent until the first probe of this member has ended. */
+    synchronized Optional<MemberFacts> facts(MemberView member) {
+        return Optional.ofNullable(probes.get(member.id())).flatMap(Probe::facts);
+    }
+
+    @Override
+    public OptionalLong cached(MemberView member) {
+        return facts(member).map(MemberFacts::quotaBytes).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public OptionalLong read(MemberView member) throws InterruptedException {
+        if (member.status().isEmpty()) {
+            // Without the size of the database the quota is of no use.
+            return OptionalLong.empty();
+        }
+        OptionalLong reported = member.status().get().quotaBytes();
+        return reported.isPresent()
+                ? reported
+                : readMetrics(new Endpoint(member.clientUrl().orElseThrow()));
+    }
+
+    private void probe(MemberView member) {
+        try {
+            Optional<Endpoint> secure = member.clientUrl()
+                    .filter(url -> "https".equals(url.getScheme()) && url.getPort() > 0)
+                    .map(Endpoint::new);
+            TlsProbe tls = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), TIMEOUT, clock);
+            MemberFacts facts = new MemberFacts(read(member), secure.flatMap(tls::validity));
+            store(
+                    member,
+                    facts,
+                    facts.quotaBytes().isPresent() == member.status().isPresent()
+                            && facts.certificate().isPresent() == secure.isPresent());
+        } catch (IllegalArgumentException _) {
+            // The member advertises a URL that is not an endpoint.
+            store(member, new MemberFacts(OptionalLong.empty(), Optional.empty()), false);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void store(MemberView member, MemberFacts facts, boolean isComplete) {
+        probes.computeIfPresent(
+                member.id(), (_, last) -> new Probe(last.at(), last.wasDown(), isComplete, Optional.of(facts)));
+    }
+
+    /** {@code /metrics} needs no password, so none is sent. */
+    private OptionalLong readMetrics(Endpoint member) throws InterruptedException {
+        ClientLimits usual = ClientLimits.defaults();
+        ClientOptions options = ClientOptions.defaults()
+                .withListener(listener)
+                .withLimits(new ClientLimits(
+                        usual.connectTimeout(),
+                        TIMEOUT,
+                        TIMEOUT,
+                        MAX_METRICS_BYTES,
+                        usual.maxEventBytes(),
+                        usual.maxTargetBytes()));
+        try (V2Client http = Clients.v2(
+                List.of(member),
+                access.tls().map(tls -> options.withTls(tls.context())).orElse(options))) {
+            return quota(http.send(RawRequest.of("GET", "/metrics")).body());
+        } catch (EtcdException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** The quota in Prometheus text. etcd reports a disabled quota as a negative number. */
+    static OptionalLong quota(String metrics) {
+        Matcher line = QUOTA.matcher(metrics);
+        long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
+        return bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes < 0 ? Long.MAX_VALUE : bytes);
+    }
+}

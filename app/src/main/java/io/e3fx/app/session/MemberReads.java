@@ -1,0 +1,49 @@
+package io.e3fx.app.session;
+
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.util.Optional;
+
+/** Reads a key from one member's own store, without a quorum. Thread-safe. */
+@FunctionalInterface
+public interface MemberReads {
+
+    /**
+     * A key as one member has it.
+     *
+     * @param node absent if the member has no such key
+     * @param storeRevision the member's revision at the time of the read
+     */
+    record Replica(Optional<KeyNode> node, long storeRevision) {}
+
+    /** Blocks. */
+    Result<Replica> read(Endpoint member, Key key) throws InterruptedException;
+
+    /** Reads through the connections of this client. */
+    static MemberReads of(ClusterClient client) {
+        return (member, key) -> Result.of(() -> read(client.via(member), key));
+    }
+
+    private static Replica read(ClusterClient member, Key key) throws EtcdException, InterruptedException {
+        try {
+            Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
+                    ? v3.readSerializable(key)
+                    : ((V2Client) member).get(key.bytes().text()).map(Optional::of);
+            return new Replica(reply.value(), reply.etcdIndex().orElse(0));
+        } catch (RefusedException rejected) {
+            if (rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+                return new Replica(
+                        Optional.empty(), rejected.error().etcdIndex().orElse(0));
+            }
+            throw rejected;
+        }
+    }
+}

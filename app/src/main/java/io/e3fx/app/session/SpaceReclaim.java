@@ -1,0 +1,90 @@
+package io.e3fx.app.session;
+
+import static io.e3fx.app.session.ClusterMaintenance.endpoint;
+
+import io.e3fx.app.session.ClusterMaintenance.Defragmented;
+import io.e3fx.app.session.ClusterMaintenance.Monitor;
+import io.e3fx.app.session.ClusterMaintenance.Quotas;
+import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.Maintenance.Alarm;
+import io.e3fx.launcher.client.RefusedException;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The steps of {@link ClusterMaintenance#reclaim}. */
+record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
+
+    ClusterMaintenance.Result run(ClusterView cluster, long revision, List<Defragmented> done)
+            throws EtcdException, InterruptedException {
+        List<MemberView> members = cluster.members().stream()
+                .filter(member -> member.standing() != Standing.UNSTARTED)
+                .sorted(Comparator.comparing(member -> member.standing() == Standing.LEADER))
+                .toList();
+        // Defragmenting blocks a member, which may cost the quorum while another one is missing.
+        List<String> missing = members.stream()
+                .filter(member -> !member.standing().isInTouch())
+                .map(MemberView::name)
+                .toList();
+        if (!missing.isEmpty()) {
+            return new ClusterMaintenance.Result.Unreachable(missing);
+        }
+        // Compaction is irreversible, and useless to a user who may not defragment.
+        maintenance.requireRoot();
+        // A learner rejects both requests.
+        List<MemberView> voters =
+                members.stream().filter(member -> !member.isLearner()).toList();
+        for (int i = 0; i < voters.size() && !monitor.isEnded(); i++) {
+            monitor.at(voters.get(i).name(), (double) i / voters.size());
+            compact(voters.get(i), revision);
+            done.add(defragment(maintenance, voters.get(i)));
+        }
+        return monitor.isEnded() ? new ClusterMaintenance.Result.Ended() : disarm(members);
+    }
+
+    static Defragmented defragment(Maintenance maintenance, MemberView member)
+            throws EtcdException, InterruptedException {
+        long before = maintenance.status(endpoint(member)).bytes();
+        maintenance.defragment(endpoint(member));
+        return new Defragmented(
+                member.name(), before, maintenance.status(endpoint(member)).bytes());
+    }
+
+    /** The first call compacts the cluster; each further one waits until its member has caught up with that. */
+    private void compact(MemberView member, long revision) throws EtcdException, InterruptedException {
+        try {
+            maintenance.compactPhysically(endpoint(member), revision);
+        } catch (RefusedException rejected) {
+            if (!rejected.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+                throw rejected;
+            }
+        }
+    }
+
+    private ClusterMaintenance.Result disarm(List<MemberView> members) throws EtcdException, InterruptedException {
+        Set<Alarm> alarms = new LinkedHashSet<>();
+        boolean isQuotaKnown = true;
+        for (MemberView member : members) {
+            Maintenance.Status status = maintenance.status(endpoint(member));
+            OptionalLong quota = quotas.read(member);
+            if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {
+                return new ClusterMaintenance.Result.OverQuota(member.name(), status.bytes(), quota.getAsLong());
+            }
+            isQuotaKnown &= quota.isPresent();
+            status.alarms().stream()
+                    .filter(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
+                    .forEach(alarms::add);
+        }
+        for (Alarm alarm : alarms) {
+            maintenance.disarm(alarm);
+        }
+        return alarms.isEmpty()
+                ? new ClusterMaintenance.Result.Done()
+                : new ClusterMaintenance.Result.Disarmed(isQuotaKnown);
+    }
+}

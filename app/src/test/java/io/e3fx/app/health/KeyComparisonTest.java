@@ -1,0 +1,81 @@
+package io.e3fx.app.health;
+
+import static io.e3fx.app.health.KeyComparison.Verdict.DIVERGED;
+import static io.e3fx.app.health.KeyComparison.Verdict.NEWEST;
+import static io.e3fx.app.health.KeyComparison.Verdict.STALE;
+import static io.e3fx.app.health.KeyComparison.Verdict.UNREADABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.FakeMaintenance;
+import io.e3fx.app.session.MemberReads.Replica;
+import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class KeyComparisonTest {
+
+    private static final List<MemberView> MEMBERS = List.of(
+            FakeMaintenance.member(1, MemberView.Standing.LEADER),
+            FakeMaintenance.member(2, MemberView.Standing.FOLLOWER));
+
+    @Test
+    void aMemberThatMissedAWriteOrADeleteIsStale() throws InterruptedException {
+        assertThat(verdicts(List.of(has("b", 6, 6), has("a", 5, 5), has("a", 5, 5))))
+                .containsExactly(NEWEST, STALE);
+        assertThat(verdicts(List.of(lacks(6), has("a", 5, 5), has("a", 5, 5)))).containsExactly(NEWEST, STALE);
+        assertThat(verdicts(List.of(lacks(4), has("a", 5, 5), lacks(4)))).containsExactly(STALE, NEWEST);
+    }
+
+    @Test
+    void aMemberThatOnlyMissedOtherKeysIsNotStale() throws InterruptedException {
+        assertThat(verdicts(List.of(has("a", 5, 90), has("a", 5, 7)))).containsOnly(NEWEST);
+    }
+
+    @Test
+    void aWriteBetweenTheReadsMakesNoMemberStale() throws InterruptedException {
+        assertThat(verdicts(List.of(has("a", 5, 5), has("b", 6, 6), has("c", 7, 7))))
+                .containsOnly(NEWEST);
+    }
+
+    @Test
+    void differentValuesAtOneRevisionHaveDiverged() throws InterruptedException {
+        assertThat(verdicts(List.of(has("a", 5, 5), has("b", 5, 5)))).containsOnly(DIVERGED);
+    }
+
+    @Test
+    void aFailedReadIsNotAMissingKey() throws InterruptedException {
+        assertThat(verdicts(List.of(has("a", 5, 5), new Result.Failed<>(new Problem.Unreachable("")))))
+                .containsExactly(NEWEST, UNREADABLE);
+    }
+
+    private static List<KeyComparison.Verdict> verdicts(List<Result<Replica>> responses) throws InterruptedException {
+        Iterator<Result<Replica>> next = responses.iterator();
+        return KeyComparison.compare(MEMBERS, _ -> next.next()).stream()
+                .map(KeyComparison.Column::verdict)
+                .toList();
+    }
+
+    private static Result<Replica> has(String value, long modRevision, long storeRevision) {
+        KeyNode node = new KeyNode(
+                Key.of("/k"),
+                Optional.of(Bytes.of(value)),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                modRevision,
+                1);
+        return new Result.Done<>(new Replica(Optional.of(node), storeRevision));
+    }
+
+    private static Result<Replica> lacks(long storeRevision) {
+        return new Result.Done<>(new Replica(Optional.empty(), storeRevision));
+    }
+}

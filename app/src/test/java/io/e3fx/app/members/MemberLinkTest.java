@@ -1,0 +1,44 @@
+package io.e3fx.app.members;
+
+import static io.e3fx.app.members.MemberLink.State.DELAYED;
+import static io.e3fx.app.members.MemberLink.State.IDLE;
+import static io.e3fx.app.members.MemberLink.State.PARTITIONED;
+import static io.e3fx.app.members.MemberLink.State.REPLICATING;
+import static io.e3fx.app.session.FakeMaintenance.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.members.InjectedFault.Kind;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.MemberView.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The links are 1-2, 1-3 and 2-3. */
+class MemberLinkTest {
+
+    @Test
+    void theLeaderReplicatesToConnectedFollowers() {
+        assertThat(states(Standing.FOLLOWER)).containsExactly(REPLICATING, IDLE, REPLICATING);
+        assertThat(states(Standing.DOWN)).containsExactly(REPLICATING, IDLE, IDLE);
+    }
+
+    @Test
+    void aFaultMarksTheLinksToItsPeersAndAPartitionHidesADelay() {
+        InjectedFault delay =
+                new InjectedFault("etcd3", Kind.DELAY, List.of(), false, Duration.ofMillis(5), Instant.MAX);
+        InjectedFault cut = new InjectedFault("etcd1", Kind.PARTITION, List.of("3"), false, Duration.ZERO, Instant.MAX);
+
+        assertThat(states(Standing.FOLLOWER, delay, cut)).containsExactly(REPLICATING, PARTITIONED, DELAYED);
+    }
+
+    private static List<MemberLink.State> states(Standing third, InjectedFault... faults) {
+        ClusterView cluster = new ClusterView(
+                List.of(member(1, Standing.FOLLOWER), member(2, Standing.LEADER), member(3, third)), Optional.empty());
+        return MemberLink.of(cluster, List.of(faults)).stream()
+                .map(MemberLink::state)
+                .toList();
+    }
+}

@@ -1,0 +1,58 @@
+package io.e3fx.app.session;
+
+import static io.e3fx.app.session.FakeMaintenance.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.RequestListener;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MemberProbesTest {
+
+    private Instant now = Instant.EPOCH;
+    private int probeCount;
+
+    /** Its members report no status and have no TLS, so a probe sends nothing. */
+    private final MemberProbes probes = new MemberProbes(
+            ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1")),
+            RequestListener.NONE,
+            probe -> {
+                probeCount++;
+                probe.run();
+            },
+            () -> now);
+
+    @Test
+    void theQuotaIsReadFromPrometheusText() {
+        String name = "etcd_server_quota_backend_bytes";
+
+        assertThat(MemberProbes.quota("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))
+                .hasValue(1L << 31);
+        assertThat(MemberProbes.quota(name + " 2.68435456E8\n")).hasValue(1L << 28);
+        assertThat(MemberProbes.quota(name + " -1\n")).hasValue(Long.MAX_VALUE);
+        assertThat(MemberProbes.quota(name + " NaN\n")).isEmpty();
+        assertThat(MemberProbes.quota("404 page not found")).isEmpty();
+    }
+
+    @Test
+    void aMemberIsProbedEveryQuarterOfAnHourAndAfterARestart() {
+        for (int second = 0; second < 1000; second++) {
+            poll(Standing.LEADER);
+        }
+        assertThat(probeCount).isEqualTo(2);
+
+        poll(Standing.DOWN);
+        poll(Standing.LEADER);
+        poll(Standing.LEADER);
+        assertThat(probeCount).isEqualTo(3);
+    }
+
+    private void poll(Standing standing) {
+        now = now.plusSeconds(1);
+        probes.refresh(new ClusterView(List.of(member(1, standing)), Optional.empty()));
+    }
+}

@@ -9,6 +9,7 @@ import io.e3fx.app.fx.SureDialog;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -71,6 +73,12 @@ public final class ExperimentsTool implements Tool {
         panes.addClusterSection(ID, texts.get("title"), view);
         panes.addBanner(banner(experiments, view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
+        commands.offer(() -> Stream.of(Experiment.values())
+                .map(experiment -> new PaletteAction(texts.get("title"), texts.name(experiment), () -> {
+                    experiments.select(experiment);
+                    panes.open(ID);
+                }))
+                .toList());
         commands.on(CANCEL, () -> {
             panes.open(ID);
             experiments.cancel();

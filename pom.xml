@@ -18,6 +18,7 @@
   <!-- The order matters: the launcher's process tests and the app run the node that was just packaged. -->
   <modules>
     <module>icons</module>
+    <module>node/base</module>
     <module>node/messages</module>
     <module>node</module>
     <module>.ci/lint</module>
@@ -78,6 +79,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.e3fx</groupId><artifactId>icons</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>

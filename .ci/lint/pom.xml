@@ -76,6 +76,7 @@
               <skipMain>${lint.skip}</skipMain>
               <compileSourceRoots>
                 <root>${maven.multiModuleProjectDirectory}/icons/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/base/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/main/java</root>
@@ -95,6 +96,7 @@
               <skip>${lint.skip}</skip>
               <compileSourceRoots>
                 <root>${maven.multiModuleProjectDirectory}/icons/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/base/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/messages/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/test/java</root>

@@ -1,9 +1,9 @@
 package io.e3fx.node;
 
+import io.e3fx.files.UserFile;
 import io.e3fx.node.config.NodeConfig.LogLevel;
 import io.e3fx.node.config.NodeConfig.LogOutput;
 import io.e3fx.node.config.NodeConfig.Logging;
-import io.e3fx.node.files.UserFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

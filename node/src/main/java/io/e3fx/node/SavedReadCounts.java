@@ -2,9 +2,9 @@ package io.e3fx.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.node.stats.MemberCounters;
 import io.e3fx.node.stats.ReadCounts;
-import io.e3fx.node.storage.ForcedFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -53,8 +53,7 @@ final class SavedReadCounts implements AutoCloseable {
         }
         String text = FOUND + "=" + now.found() + "\n" + MISSED + "=" + now.missed() + "\n";
         try {
-            ForcedFile.write(
-                    file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(text.getBytes(US_ASCII)));
+            AtomicFile.write(file, text);
             saved = now;
         } catch (IOException e) {
             log.warn("cannot save read counters file={}: {}", file, e.toString());

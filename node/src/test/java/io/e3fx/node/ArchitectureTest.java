@@ -25,13 +25,10 @@ class ArchitectureTest {
     private static final String ROOT = "io.e3fx.node";
 
     @ArchTest
-    static final ArchRule configUsesFilesOnly = onlyUses("config", "files", "tls");
+    static final ArchRule configUsesTlsOnly = onlyUses("config", "tls");
 
     @ArchTest
-    static final ArchRule filesUsesNothing = onlyUses("files");
-
-    @ArchTest
-    static final ArchRule tlsUsesFilesOnly = onlyUses("tls", "files");
+    static final ArchRule tlsUsesNothing = onlyUses("tls");
 
     @ArchTest
     static final ArchRule v2UsesNothing = onlyUses("v2");

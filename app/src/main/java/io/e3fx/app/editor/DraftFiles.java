@@ -1,14 +1,13 @@
 package io.e3fx.app.editor;
 
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
@@ -104,16 +103,9 @@ final class DraftFiles {
      * @throws IOException with the file's name
      */
     void save(Draft draft) throws IOException {
-        createFolder();
-        Path file = file(draft.key());
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        createPrivate(next);
-        try (FileChannel out = FileChannel.open(next, StandardOpenOption.WRITE)) {
-            out.write(StandardCharsets.US_ASCII.encode(DraftJson.render(fitting(draft))));
-            out.force(true);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Folders.createPrivate(folder);
+        byte[] content = DraftJson.render(fitting(draft)).getBytes(StandardCharsets.US_ASCII);
+        AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
     }
 
     /** A merge is left out where with it the file would be too long to be read again. */
@@ -136,28 +128,6 @@ final class DraftFiles {
                 && one.merge()
                         .map(UnfinishedMerge::progress)
                         .equals(other.merge().map(UnfinishedMerge::progress));
-    }
-
-    private void createFolder() throws IOException {
-        if (Files.isDirectory(folder)) {
-            return;
-        }
-        Files.createDirectories(folder);
-        if (hasPermissions()) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        }
-    }
-
-    private void createPrivate(Path file) throws IOException {
-        if (hasPermissions()) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } else {
-            Files.createFile(file);
-        }
-    }
-
-    private boolean hasPermissions() {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     /** A key may be longer than a file's name and hold what no file's name may. */

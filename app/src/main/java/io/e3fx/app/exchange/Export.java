@@ -1,17 +1,19 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStreamWriter;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -43,45 +45,43 @@ record Export(FileFormat format, char separator, Spool entries, int keyCount, Lo
      */
     void write(Path place, IntConsumer progress) throws IOException {
         Path target = place.toAbsolutePath();
-        if (format == FileFormat.FOLDER && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+        if (format == FileFormat.FOLDER) {
+            writeFolder(target, progress);
+            return;
+        }
+        try (AtomicFile file = AtomicFile.open(target)) {
+            try (Writer out =
+                    new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8.newEncoder()))) {
+                write(out, Thread.currentThread()::isInterrupted, progress);
+            }
+            checkInterruption();
+            file.commit();
+        } catch (JacksonIOException e) {
+            checkInterruption();
+            throw e.getCause();
+        } catch (ClosedChannelException e) {
+            checkInterruption();
+            throw e;
+        }
+    }
+
+    private void writeFolder(Path target, IntConsumer progress) throws IOException {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(target.toString());
         }
-        Path temporary = format == FileFormat.FOLDER
-                ? Files.createTempDirectory(target.getParent(), ".export")
-                : Files.createTempFile(target.getParent(), ".export", ".tmp");
+        Path temporary = Files.createTempDirectory(target.getParent(), ".export");
         try {
-            if (format == FileFormat.FOLDER) {
-                // A temporary directory has other permissions than a new folder.
-                Path folder = Files.createDirectory(temporary.resolve("keys"));
-                writeFolder(folder, progress);
-                checkInterruption();
-                Files.move(folder, target);
-            } else {
-                writeFile(temporary, progress);
-                checkInterruption();
-                Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            // A temporary directory has other permissions than a new folder.
+            Path folder = Files.createDirectory(temporary.resolve("keys"));
+            for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress)) {
+                Path file = folder.resolve(entry.name().text().replace(separator, '/'));
+                Files.createDirectories(file.getParent());
+                Files.write(file, entry.value().toArray());
             }
+            checkInterruption();
+            AtomicFile.rename(folder, target);
         } finally {
-            delete(temporary);
-        }
-    }
-
-    private void writeFile(Path file, IntConsumer progress) throws IOException {
-        try (Writer out = Files.newBufferedWriter(file)) {
-            write(out, Thread.currentThread()::isInterrupted, progress);
-        } catch (JacksonIOException e) {
-            throw e.getCause();
-        }
-        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-    }
-
-    private void writeFolder(Path folder, IntConsumer progress) throws IOException {
-        for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress)) {
-            Path file = folder.resolve(entry.name().text().replace(separator, '/'));
-            Files.createDirectories(file.getParent());
-            Files.write(file, entry.value().toArray());
+            Folders.delete(temporary);
         }
     }
 
@@ -126,17 +126,6 @@ record Export(FileFormat format, char separator, Spool entries, int keyCount, Lo
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException();
         }
-    }
-
-    private static void delete(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
-                for (Path child : children) {
-                    delete(child);
-                }
-            }
-        }
-        Files.deleteIfExists(path);
     }
 
     @Override

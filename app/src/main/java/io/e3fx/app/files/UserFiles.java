@@ -4,7 +4,7 @@ import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.formats.Formats;
-import io.e3fx.launcher.client.FileText;
+import io.e3fx.files.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

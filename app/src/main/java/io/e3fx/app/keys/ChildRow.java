@@ -1,9 +1,9 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.ColumnWidths.Column;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

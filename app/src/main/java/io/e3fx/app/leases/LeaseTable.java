@@ -1,10 +1,10 @@
 package io.e3fx.app.leases;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.e3fx.app.members;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Durations;
+import io.e3fx.text.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;

@@ -1,10 +1,10 @@
 package io.e3fx.app.members;
 
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.e3fx.app.search;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
@@ -13,6 +12,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
@@ -8,17 +9,15 @@ import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.RefusedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads and maintains the members' data. Each method returns when its work is done, which may take minutes. Thread-safe. */
 public final class ClusterMaintenance {
@@ -228,36 +227,24 @@ public final class ClusterMaintenance {
     /** Saves a member's database in a file, which is there only when it is whole. One of that name is replaced. */
     public Result snapshot(MemberView member, Path file, Monitor monitor) {
         return run(() -> {
-            Path target = file.toAbsolutePath();
-            Path part = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
-            try {
-                if (!isRead(member, part, monitor)) {
+            try (AtomicFile target = AtomicFile.open(file.toAbsolutePath())) {
+                OutputStream out = target.out();
+                AtomicLong written = new AtomicLong();
+                maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
+                    out.write(bytes);
+                    long size = written.addAndGet(bytes.length);
+                    monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
+                    return !monitor.isEnded();
+                });
+                if (monitor.isEnded()) {
                     return new Result.Ended();
                 }
-                Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                target.commit();
                 return new Result.Done();
-            } finally {
-                Files.deleteIfExists(part);
+            } catch (ClosedByInterruptException _) {
+                return new Result.Ended();
             }
         });
-    }
-
-    /** Whether the whole database is in the file and on the disk. */
-    private boolean isRead(MemberView member, Path file, Monitor monitor)
-            throws EtcdException, IOException, InterruptedException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-                long size = channel.position();
-                monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
-                return !monitor.isEnded();
-            });
-            channel.force(true);
-        }
-        return !monitor.isEnded();
     }
 
     private static Result run(Work work) {

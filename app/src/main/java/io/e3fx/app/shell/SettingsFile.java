@@ -2,8 +2,8 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.files.UserFiles;
+import io.e3fx.files.AtomicFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -75,10 +75,8 @@ public final class SettingsFile {
      */
     public synchronized void save(Settings settings) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Path next = file.resolveSibling(FILE_NAME + ".new");
-        Files.writeString(next, SettingsJson.render(settings), StandardCharsets.UTF_8);
         try {
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.write(file, SettingsJson.render(settings));
         } catch (IOException failure) {
             throw new IOException("cannot write " + file + ": " + failure.getMessage(), failure);
         }

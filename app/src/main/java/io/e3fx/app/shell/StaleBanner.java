@@ -2,7 +2,6 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MemberActions;
@@ -10,6 +9,7 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

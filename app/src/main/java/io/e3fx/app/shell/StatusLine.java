@@ -1,11 +1,11 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.fx.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.geometry.Pos;

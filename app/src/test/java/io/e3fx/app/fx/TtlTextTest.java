@@ -2,6 +2,7 @@ package io.e3fx.app.fx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

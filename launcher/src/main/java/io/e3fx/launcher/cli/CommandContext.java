@@ -4,6 +4,7 @@ import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.ProcessArguments;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.NotRunningException;
+import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

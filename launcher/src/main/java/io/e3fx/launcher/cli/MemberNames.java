@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.text.SimilarWord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.ProcessMemory;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -90,7 +91,7 @@ final class PsCommand implements Callable<Integer> {
                             line.memoryBytes().isPresent()
                                     ? Amounts.bytes(line.memoryBytes().getAsLong())
                                     : ""),
-                    Cell.of(line.uptime().map(Amounts::time).orElse("")),
+                    Cell.of(line.uptime().map(Durations::text).orElse("")),
                     Cell.of(ports.clientPort() + " (clients), " + ports.peerPort() + " (peers)")));
         }
         return table;

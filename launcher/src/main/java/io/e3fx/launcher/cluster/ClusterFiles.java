@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,8 +108,8 @@ final class ClusterFiles {
 
     void save(ClusterRecord cluster) throws IOException {
         String text = ClusterRecordCodec.render(cluster);
-        ReplacedFile.write(copy, text);
-        ReplacedFile.write(state, text);
+        AtomicFile.write(copy, text);
+        AtomicFile.write(state, text);
     }
 
     /** The members' last processes; none when the file is missing or damaged, because it only helps to find them again. */
@@ -128,7 +129,7 @@ final class ClusterFiles {
     }
 
     void saveRuns(ProcessTable runs) throws IOException {
-        ReplacedFile.write(processes, runs.render());
+        AtomicFile.write(processes, runs.render());
     }
 
     /** Whether the members are to outlive their owner. */
@@ -137,7 +138,7 @@ final class ClusterFiles {
     }
 
     void markToStay() throws IOException {
-        ReplacedFile.write(stay, "The members go on when their owner ends.\n");
+        AtomicFile.write(stay, "The members go on when their owner ends.\n");
     }
 
     void unmarkToStay() throws IOException {
@@ -147,7 +148,7 @@ final class ClusterFiles {
     /** Notes this process as the owner, for programs that find the cluster locked. */
     void saveOwner(List<Endpoint> endpoints) throws IOException {
         String urls = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        ReplacedFile.write(owner, ProcessHandle.current().pid() + "\n" + urls + "\n");
+        AtomicFile.write(owner, ProcessHandle.current().pid() + "\n" + urls + "\n");
     }
 
     /** Whether a process runs the cluster, or ran it and was killed. */

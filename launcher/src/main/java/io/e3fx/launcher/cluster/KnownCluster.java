@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.admin.AdminClient;
@@ -8,11 +9,9 @@ import io.e3fx.launcher.client.admin.SpaceQuota;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -258,7 +257,7 @@ public final class KnownCluster {
             ClusterOpening.refuseRunning(files, name());
             for (Path child : children()) {
                 if (!kept.contains(child) && !child.equals(files.lock())) {
-                    delete(child);
+                    Folders.delete(child);
                 }
             }
             if (kept.isEmpty()) {
@@ -357,19 +356,6 @@ public final class KnownCluster {
     private List<Path> children() throws IOException {
         try (Stream<Path> children = Files.list(folder)) {
             return children.toList();
-        }
-    }
-
-    /** Deletes a file, or a folder with all that is in it; does nothing if there is none. */
-    static void delete(Path tree) throws IOException {
-        List<Path> all;
-        try (Stream<Path> walk = Files.walk(tree)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
-        } catch (NoSuchFileException _) {
-            return;
-        }
-        for (Path path : all) {
-            Files.deleteIfExists(path);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.ClusterRecord.Entry;
 import io.e3fx.launcher.cluster.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
@@ -218,8 +219,8 @@ final class MemberChanges {
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
         try {
-            KnownCluster.delete(member.logFile());
-            KnownCluster.delete(NodeLog.older(member.logFile()));
+            Folders.delete(member.logFile());
+            Folders.delete(NodeLog.older(member.logFile()));
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + ClusterOpening.reason(e), e);
         }
@@ -254,7 +255,7 @@ final class MemberChanges {
 
     private static void deleteData(MemberLayout member) throws ClusterException {
         try {
-            KnownCluster.delete(member.dataDirectory());
+            Folders.delete(member.dataDirectory());
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + ClusterOpening.reason(e), e);
         }

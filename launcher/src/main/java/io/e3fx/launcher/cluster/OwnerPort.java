@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.AtomicFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -65,7 +66,7 @@ final class OwnerPort implements AutoCloseable {
     }
 
     void open() throws IOException {
-        ReplacedFile.writeSecret(files.orders(), socket.getLocalPort() + " " + secret + "\n");
+        AtomicFile.writeSecret(files.orders(), socket.getLocalPort() + " " + secret + "\n");
         listener.start();
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.e3fx.files.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public record SavedCluster(Path file) {
     void copyTo(Path target) throws ClusterException {
         check();
         try {
-            ReplacedFile.writeSecret(target, out -> Files.copy(file, out));
+            AtomicFile.writeSecret(target, out -> Files.copy(file, out));
         } catch (IOException e) {
             throw new ClusterException("cannot write " + target + ": " + ClusterOpening.reason(e), e);
         }

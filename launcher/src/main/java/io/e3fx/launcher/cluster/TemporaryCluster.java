@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class TemporaryCluster implements AutoCloseable {
             if (cluster != null) {
                 cluster.stopAndClose();
             }
-            KnownCluster.delete(home.root());
+            Folders.delete(home.root());
         }
     }
 }

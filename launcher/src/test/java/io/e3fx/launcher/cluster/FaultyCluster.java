@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
@@ -115,7 +116,7 @@ public final class FaultyCluster implements AutoCloseable {
     public void wipe(int slot, Meanwhile meanwhile) throws Exception {
         Ship member = member(slot);
         cluster.kill(member);
-        KnownCluster.delete(cluster.dataDir(member));
+        Folders.delete(cluster.dataDir(member));
         meanwhile.run();
         cluster.askToRemove(member(slot + 1), member);
         cluster.add(member(slot + 1), member);

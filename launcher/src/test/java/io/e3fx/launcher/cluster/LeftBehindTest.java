@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.files.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,7 +119,7 @@ class LeftBehindTest {
         assertThatThrownBy(() -> LocalCluster.open(folder, nothing(), first::add))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("cannot use the directory");
-        KnownCluster.delete(folder.resolve("orders"));
+        Folders.delete(folder.resolve("orders"));
         Queue<ClusterEvent> second = new ConcurrentLinkedQueue<>();
 
         try (LocalCluster cluster = LocalCluster.open(folder, nothing(), second::add)) {

@@ -16,6 +16,8 @@ class TimeSpanTest {
         "60s,PT1M",
         "1500ms,PT1.5S",
         "5m,PT5M",
+        "1.5s,PT1.5S",
+        "30s1m,PT1M30S",
         "1h,PT1H",
         "1m30s,PT1M30S",
         "1h2m3s4ms,PT1H2M3.004S",
@@ -33,7 +35,7 @@ class TimeSpanTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "60", "s", "-5s", "5 s", "30s1m", "1.5s", "9999999s", "PT1M"})
+    @ValueSource(strings = {"", "60", "s", "-5s", "5 s", "9999999h", "PT1M"})
     void whatIsNoTimeIsRefused(String text) {
         assertThatThrownBy(() -> TimeSpan.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

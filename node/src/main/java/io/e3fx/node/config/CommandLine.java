@@ -1,6 +1,7 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.FlagType.Form;
+import io.e3fx.text.SimilarWord;
 import java.util.List;
 
 /**
@@ -51,7 +52,7 @@ final class CommandLine {
         Flag<?> flag = Flags.named(name)
                 .orElseThrow(() -> ConfigException.unparsable("flag provided but not defined: -"
                         + name
-                        + SimilarFlag.hint(name, Flags.NAMES, near -> "-" + near)));
+                        + SimilarWord.hint(name, Flags.NAMES, near -> "-" + near)));
         accept(flag, equals < 0 ? followingValue(flag) : written.substring(equals + 1));
     }
 

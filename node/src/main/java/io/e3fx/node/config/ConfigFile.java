@@ -1,6 +1,7 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
+import io.e3fx.text.SimilarWord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -124,7 +125,7 @@ final class ConfigFile {
 
     private ConfigException unknown(Node at, String key, Set<String> possible) {
         return file.wrong(
-                at, "unknown key " + FlagTexts.quote(key) + SimilarFlag.hint(key, possible, UnaryOperator.identity()));
+                at, "unknown key " + FlagTexts.quote(key) + SimilarWord.hint(key, possible, UnaryOperator.identity()));
     }
 
     private void accept(Flag<?> flag, String key, NodeTuple entry) throws ConfigException {

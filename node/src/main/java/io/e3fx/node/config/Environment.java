@@ -1,5 +1,6 @@
 package io.e3fx.node.config;
 
+import io.e3fx.text.SimilarWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,7 +96,7 @@ final class Environment {
         String word = name.substring(PREFIX.length());
         return "unrecognized environment variable "
                 + FlagTexts.onOneLine(name)
-                + SimilarFlag.hint(word, Flags.SETTINGS, Environment::variable)
+                + SimilarWord.hint(word, Flags.SETTINGS, Environment::variable)
                 + ".";
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.node.config;
 
 import io.e3fx.node.config.FlagType.Form;
 import io.e3fx.node.config.NodeConfig.LogLevel;
+import io.e3fx.text.Durations;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ final class FlagTypes {
 
     /** Times like {@code 1h30m} or {@code 100ms}; checked, and kept as text. */
     static final FlagType<String> DURATION = written(
-            Form.DURATION, text -> matching(text, "[+-]?(0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|ms|s|m|h))+)"));
+            Form.DURATION,
+            text -> Durations.parse(text).map(_ -> text).orElseThrow(() -> new InvalidValueException("parse error")));
 
     /** True or false in the ways etcd reads them; the flag alone means true. */
     static final FlagType<Boolean> SWITCH = written(Form.SWITCH, text -> switch (text) {

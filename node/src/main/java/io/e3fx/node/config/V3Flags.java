@@ -4,10 +4,10 @@ import io.e3fx.node.config.Flag.Group;
 import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.Gateway;
 import io.e3fx.node.config.NodeConfig.V3Api;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The flags of the v3 API that have an effect, and what they say together. */
@@ -76,8 +76,6 @@ final class V3Flags {
     private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
 
-    private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|us|µs|ms|s|m|h)");
-
     private V3Flags() {}
 
     static V3Api api(FlagValues settings) {
@@ -140,29 +138,8 @@ final class V3Flags {
 
     /** Hours, or a duration with units; saturates at the 292 years that nanoseconds can count. */
     static Optional<Duration> period(String text) {
-        String duration = NUMBER.matcher(text).matches() ? text + "h" : text;
-        try {
-            FlagTypes.DURATION.parse(duration);
-        } catch (InvalidValueException _) {
-            return Optional.empty();
-        }
-        double seconds =
-                PART.matcher(duration).results().mapToDouble(V3Flags::seconds).sum();
-        return duration.startsWith("-") && seconds > 0
-                ? Optional.empty()
-                : Optional.of(Duration.ofNanos(Math.round(1e9 * seconds)));
-    }
-
-    private static double seconds(MatchResult part) {
-        double unit = switch (part.group(2)) {
-            case "h" -> 3600;
-            case "m" -> 60;
-            case "s" -> 1;
-            case "ms" -> 1e-3;
-            case "ns" -> 1e-9;
-            default -> 1e-6;
-        };
-        return Double.parseDouble(part.group(1)) * unit;
+        return Durations.parse(NUMBER.matcher(text).matches() ? text + "h" : text)
+                .filter(period -> !period.isNegative());
     }
 
     private static <T> Flag<T> used(String name, FlagType<T> type, String defaultText, String help) {

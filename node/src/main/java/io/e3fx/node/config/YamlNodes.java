@@ -1,6 +1,6 @@
 package io.e3fx.node.config;
 
-import io.e3fx.node.files.UserFile;
+import io.e3fx.files.UserFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

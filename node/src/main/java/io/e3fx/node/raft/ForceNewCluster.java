@@ -1,5 +1,6 @@
 package io.e3fx.node.raft;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.Founders;
 import io.e3fx.node.cluster.MemberId;
@@ -15,7 +16,6 @@ import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import io.e3fx.node.raft.peer.RatisPeers;
 import io.e3fx.node.raft.settings.RaftSettings;
-import io.e3fx.node.storage.ForcedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ public final class ForceNewCluster {
         }
         if (rewrites) {
             Files.delete(pending);
-            ForcedFile.force(pending.resolveSibling("."));
+            AtomicFile.force(pending.resolveSibling("."));
         }
         return rewrites;
     }
@@ -165,6 +165,6 @@ public final class ForceNewCluster {
     }
 
     private static void write(Path file, byte[] content) throws IOException {
-        ForcedFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> out.write(content));
+        AtomicFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> out.write(content));
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.node.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import io.e3fx.node.cluster.MemberId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -67,7 +67,7 @@ public final class DataFolder implements AutoCloseable {
         FileChannel lock = null;
         boolean opened = false;
         try {
-            PrivateFolders.create(member);
+            Folders.createPrivate(member);
             lock = lock(member.resolve("lock"), dataDir);
             boolean isFirstStart = !Files.exists(member.resolve("identity"));
             Identity identity =
@@ -159,11 +159,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** From now on the member has left its cluster for good. */
     public void leave() throws IOException {
-        Path left = member.resolve(LEFT);
-        ForcedFile.write(
-                left.resolveSibling(LEFT + ".tmp"),
-                left,
-                out -> out.write("This member was removed from its cluster.\n".getBytes(UTF_8)));
+        AtomicFile.write(member.resolve(LEFT), "This member was removed from its cluster.\n");
     }
 
     /** Undoes {@link #leave}, for a member that has become a cluster of its own. */
@@ -194,8 +190,7 @@ public final class DataFolder implements AutoCloseable {
     private static void writePeers(Path file, Optional<byte[]> peers) throws IOException {
         Files.deleteIfExists(file);
         if (peers.isPresent()) {
-            byte[] bytes = peers.get();
-            ForcedFile.write(file.resolveSibling(PEERS + ".tmp"), file, out -> out.write(bytes));
+            AtomicFile.write(file, peers.get());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.node.storage;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.Founders;
 import io.e3fx.node.cluster.MemberId;
@@ -105,8 +106,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
                 .append('=')
                 .append(escaped(value, ""))
                 .append('\n'));
-        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        ForcedFile.write(file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
+        AtomicFile.write(file, text.toString());
     }
 
     private static String line(Properties lines, String key) {

@@ -1,7 +1,7 @@
 package io.e3fx.node.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import io.e3fx.node.cluster.DataId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,11 +20,8 @@ record LogOwner(Path log) {
 
     /** Makes the folder, and writes down its data directory. */
     void write(DataId data) throws IOException {
-        PrivateFolders.create(log);
-        ForcedFile.write(
-                log.resolve(OWNER + ".tmp"),
-                log.resolve(OWNER),
-                out -> out.write((data.text() + "\n").getBytes(UTF_8)));
+        Folders.createPrivate(log);
+        AtomicFile.write(log.resolve(OWNER), data.text() + "\n");
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.e3fx.node.tls;
 
-import io.e3fx.node.files.UserFile;
+import io.e3fx.files.UserFile;
 import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Clients;
 import java.io.ByteArrayInputStream;

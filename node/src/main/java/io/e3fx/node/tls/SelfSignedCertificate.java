@@ -1,16 +1,17 @@
 package io.e3fx.node.tls;
 
-import static io.e3fx.node.tls.KeyEncoding.element;
-import static io.e3fx.node.tls.KeyEncoding.joined;
+import static io.e3fx.pem.Der.element;
+import static io.e3fx.pem.Der.joined;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -78,7 +79,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             KeyPair keys = generator.generateKeyPair();
-            createFolder();
+            Folders.createPrivate(folder);
             // The certificate goes first and comes last, so that a crash never leaves it beside another key.
             Files.deleteIfExists(certificate());
             write(key(), "PRIVATE KEY", keys.getPrivate().getEncoded());
@@ -101,21 +102,9 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
         }
     }
 
-    private void createFolder() throws IOException {
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(folder);
-        }
-    }
-
-    /** A temporary file is readable only by its owner. */
-    private void write(Path file, String label, byte[] content) throws IOException {
+    private static void write(Path file, String label, byte[] content) throws IOException {
         String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        Path temporary = Files.createTempFile(folder, null, null);
-        Files.writeString(temporary, "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n");
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.writeSecret(file, "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n");
     }
 
     private byte[] issue(KeyPair keys, OffsetDateTime now) throws GeneralSecurityException {

@@ -1,6 +1,7 @@
 package io.e3fx.node.tls;
 
 import io.e3fx.node.tls.TlsSettings.Clients;
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -2,6 +2,7 @@ package io.e3fx.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.text.SimilarWord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,20 +26,20 @@ class SimilarFlagTest {
         "hepl, help"
     })
     void mistypedFlagLeadsToTheOneThatWasMeant(String word, String flag) {
-        assertThat(SimilarFlag.to(word, Flags.NAMES)).contains(flag);
+        assertThat(SimilarWord.to(word, Flags.NAMES)).contains(flag);
     }
 
     @Test
     void firstInTheAlphabetOfSeveralThatAreEquallyNear() {
-        assertThat(SimilarFlag.to("ac", List.of("b", "ad", "ab"))).contains("ab");
+        assertThat(SimilarWord.to("ac", List.of("b", "ad", "ab"))).contains("ab");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tls-version", "wal", "port-2379-tcp-addr", "li", "1", ""})
     void nothingIsMeantByAWordFromWhichAllNamesAreFar(String word) {
-        assertThat(SimilarFlag.to(word, List.of("fault-injection", "listen-client-urls", "cors")))
+        assertThat(SimilarWord.to(word, List.of("fault-injection", "listen-client-urls", "cors")))
                 .isEmpty();
-        assertThat(SimilarFlag.hint(word, List.of("fault-injection"), name -> "--" + name))
+        assertThat(SimilarWord.hint(word, List.of("fault-injection"), name -> "--" + name))
                 .isEmpty();
     }
 
@@ -46,13 +47,13 @@ class SimilarFlagTest {
     void veryLongWordIsNotCompared() {
         String longest = "x".repeat(100);
 
-        assertThat(SimilarFlag.to(longest, List.of(longest))).contains(longest);
-        assertThat(SimilarFlag.to(longest + "x", List.of(longest))).isEmpty();
+        assertThat(SimilarWord.to(longest, List.of(longest))).contains(longest);
+        assertThat(SimilarWord.to(longest + "x", List.of(longest))).isEmpty();
     }
 
     @Test
     void nobodyIsLedToAFlagOfAnOldEtcd() {
-        assertThat(SimilarFlag.to("w", Flags.NAMES)).isEmpty();
+        assertThat(SimilarWord.to("w", Flags.NAMES)).isEmpty();
         assertThat(Flags.SETTINGS).doesNotContain("v", "force", "help", "version");
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.node.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.pem.Pem;
 import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
 

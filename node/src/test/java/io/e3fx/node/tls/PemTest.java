@@ -3,6 +3,7 @@ package io.e3fx.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class PemTest {
             delimiter = '|',
             value = {
                 "-----BEGIN CERTIFICATE----- | tls: PEM block CERTIFICATE has no END line",
-                "-----BEGIN CERTIFICATE-----~?~-----END CERTIFICATE----- | tls: a PEM block is not valid base64",
+                "-----BEGIN CERTIFICATE-----~A~-----END CERTIFICATE----- | tls: a PEM block is not valid base64",
                 "-----BEGIN CERTIFICATE-----~AAAA~-----END CERTIFICATE----- | x509: malformed certificate",
                 "-----BEGIN CERTIFICATE-----~-----END CERTIFICATE----- | x509: malformed certificate"
             })
@@ -115,6 +116,34 @@ class PemTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "windows-1252,Z\u00fcrich"})
+    void filesMayBeSavedOnWindows(String charset, String start) throws Exception {
+        String text = start + Files.readString(TestTls.file("rsa.key")).replace("\n", "\r\n");
+        Path saved = Files.write(folder.resolve("saved.key"), text.getBytes(charset));
+
+        assertThat(Pem.privateKey(saved)).isEqualTo(Pem.privateKey(TestTls.file("rsa.key")));
+    }
+
+    @Test
+    void blocksMayBeConcatenatedOnOneLineOrHaveHeaders() throws Exception {
+        String ca = Files.readString(TestTls.file("ca.pem")).strip();
+        String withHeader = ca.replaceFirst("\n", "\nComment: ours\n\n");
+        Path file = Files.writeString(folder.resolve("all.pem"), ca + ca.replace('\n', ' ') + "\n\uFEFF" + withHeader);
+
+        assertThat(Pem.certificates(file)).hasSize(3);
+    }
+
+    @Test
+    void aCertificateThatIsCommentedOutIsIgnored() throws Exception {
+        String disabled = Files.readString(TestTls.file("ec.pem")).replaceAll("(?m)^", "# ");
+        Path file = Files.writeString(folder.resolve("ca.pem"), disabled);
+        assertThatThrownBy(() -> Pem.certificates(file)).hasMessageContaining("failed to find any PEM data");
+
+        Files.writeString(file, disabled + Files.readString(TestTls.file("ca.pem")));
+        assertThat(Pem.certificates(file)).isEqualTo(Pem.certificates(TestTls.file("ca.pem")));
+    }
+
     @Test
     void fileThatCannotBeReadIsOneLine() throws Exception {
         assertThatThrownBy(() -> Pem.certificates(Path.of("/nosuch/x.pem")))
@@ -125,6 +154,6 @@ class PemTest {
         byte[] blanks = new byte[Pem.MAX_BYTES + 1];
         Arrays.fill(blanks, (byte) ' ');
         Files.write(big, blanks);
-        assertThatThrownBy(() -> Pem.privateKey(big)).hasMessage("read " + big + ": more than 1048576 bytes");
+        assertThatThrownBy(() -> Pem.privateKey(big)).hasMessage("read " + big + ": more than 16777216 bytes");
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.node.tls.TlsSettings.AllowedName;
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import io.e3fx.node.tls.TlsSettings.Clients;
 import io.e3fx.node.tls.TlsSettings.Versions;
+import io.e3fx.pem.Pem;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;

@@ -1,11 +1,9 @@
 package io.e3fx.launcher.cli.ctl;
 
-import java.math.BigDecimal;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -46,41 +44,12 @@ public final class GoTypes {
     /** Such as {@code 5s}, {@code 1m30s}, {@code 0.5s} or {@code 0}. */
     public static final class Time implements ITypeConverter<Duration> {
 
-        private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)");
-        private static final Map<String, Long> NANOS = Map.of(
-                "ns", 1L,
-                "us", 1_000L,
-                "µs", 1_000L,
-                "μs", 1_000L,
-                "ms", 1_000_000L,
-                "s", 1_000_000_000L,
-                "m", 60_000_000_000L,
-                "h", 3_600_000_000_000L);
-
         @Override
         public Duration convert(String text) {
-            boolean isNegative = text.startsWith("-");
-            String rest = isNegative || text.startsWith("+") ? text.substring(1) : text;
-            if (rest.equals("0")) {
-                return Duration.ZERO;
-            }
-            BigDecimal nanos = BigDecimal.ZERO;
-            Matcher part = PART.matcher(rest);
-            int end = 0;
-            while (part.find() && part.start() == end) {
-                end = part.end();
-                nanos = nanos.add(new BigDecimal(part.group(1))
-                        .multiply(BigDecimal.valueOf(NANOS.getOrDefault(part.group(2), 0L))));
-            }
-            try {
-                if (end == 0 || end != rest.length()) {
-                    throw new ArithmeticException("not a duration");
-                }
-                Duration duration = Duration.ofNanos(nanos.toBigInteger().longValueExact());
-                return isNegative ? duration.negated() : duration;
-            } catch (ArithmeticException e) {
-                throw new TypeConversionException("'" + text + "' is not a duration such as 5s or 1m30s");
-            }
+            return Durations.parse(text)
+                    .filter(duration -> !duration.abs().equals(Durations.MAX))
+                    .orElseThrow(
+                            () -> new TypeConversionException("'" + text + "' is not a duration such as 5s or 1m30s"));
         }
     }
 }

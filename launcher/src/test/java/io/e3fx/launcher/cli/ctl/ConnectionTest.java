@@ -89,9 +89,9 @@ class ConnectionTest {
     @Test
     void missingFilesOfCertificatesAreNamed() {
         assertThat(ctl("", "--ca-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CtlRun(1, "", "/no/such.pem: no such file\n"));
+                .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CtlRun(1, "", "/no/such.pem: no such file\n"));
+                .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "src/test/resources/tls/client-ec.pem", "ls")
                         .err())
                 .contains("a certificate and its key are both required");

@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,7 +99,7 @@ class TlsFilesTest {
             Path named = resource(key == null ? certificate : key);
             assertThatThrownBy(() -> files.context("other"))
                     .isInstanceOf(IOException.class)
-                    .hasMessageStartingWith(named + ": ");
+                    .hasMessageContaining(named.toString());
         }
     }
 
@@ -183,7 +184,7 @@ class TlsFilesTest {
         String text = start + Files.readString(file("ca")).replace("\n", "\r\n");
         Path saved = Files.write(folder.resolve("ca.pem"), text.getBytes(charset));
 
-        assertThat(PemFiles.certificates(saved)).isEqualTo(PemFiles.certificates(file("ca")));
+        assertThat(Pem.certificates(saved)).isEqualTo(Pem.certificates(file("ca")));
     }
 
     @Test
@@ -194,13 +195,13 @@ class TlsFilesTest {
         Path wrong = Files.writeString(
                 folder.resolve("wrong"), "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
 
-        assertThatThrownBy(() -> PemFiles.certificates(folder.resolve("missing")))
-                .hasMessageEndingWith("missing: no such file");
-        assertThatThrownBy(() -> PemFiles.certificates(text)).hasMessageContaining("text: ");
-        assertThatThrownBy(() -> PemFiles.certificates(wrong)).hasMessageContaining("wrong: ");
-        assertThatThrownBy(() -> PemFiles.privateKey(text, "")).hasMessageContaining("text: ");
-        assertThatThrownBy(() -> PemFiles.privateKey(cut, "")).hasMessageContaining("cut: ");
-        assertThatThrownBy(() -> PemFiles.privateKey(file("encrypted-key"), "")).hasMessageContaining("is encrypted");
+        assertThatThrownBy(() -> Pem.certificates(folder.resolve("missing")))
+                .hasMessageEndingWith("missing: no such file or directory");
+        assertThatThrownBy(() -> Pem.certificates(text)).hasMessageEndingWith("text)");
+        assertThatThrownBy(() -> Pem.certificates(wrong)).hasMessageEndingWith("wrong)");
+        assertThatThrownBy(() -> Pem.privateKey(text, "")).hasMessageEndingWith("text)");
+        assertThatThrownBy(() -> Pem.privateKey(cut, "")).hasMessageEndingWith("cut)");
+        assertThatThrownBy(() -> Pem.privateKey(file("encrypted-key"), "")).hasMessageContaining("is encrypted");
     }
 
     private V2Client client(TlsFiles files) throws IOException {

@@ -3,14 +3,13 @@ package io.e3fx.node.api.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 
-/** How Go's libraries, and so etcd, write times, durations, numbers and quoted texts. */
+/** How Go's libraries, and so etcd, write times, numbers and quoted texts. */
 public final class GoText {
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss").withZone(ZoneOffset.UTC);
@@ -28,38 +27,9 @@ public final class GoText {
         return TIME.format(time);
     }
 
-    /** Such as {@code 1h2m0.5s}, {@code 1.5ms} or {@code 0s}; not negative. */
-    public static String duration(Duration duration) {
-        long nanos = duration.toNanos();
-        if (nanos < 1_000) {
-            return nanos == 0 ? "0s" : nanos + "ns";
-        }
-        if (nanos < 1_000_000) {
-            return decimal(nanos, 3) + "µs";
-        }
-        if (nanos < 1_000_000_000) {
-            return decimal(nanos, 6) + "ms";
-        }
-        long minutes = duration.toMinutes();
-        String seconds = decimal(nanos - minutes * 60_000_000_000L, 9) + "s";
-        if (minutes == 0) {
-            return seconds;
-        }
-        String behindHours = minutes % 60 + "m" + seconds;
-        return minutes < 60 ? behindHours : minutes / 60 + "h" + behindHours;
-    }
-
     /** A floating point number in JSON, without a superfluous fraction. */
     public static String number(double number) {
-        return plain(BigDecimal.valueOf(number));
-    }
-
-    private static String decimal(long unscaled, int scale) {
-        return plain(BigDecimal.valueOf(unscaled, scale));
-    }
-
-    private static String plain(BigDecimal number) {
-        return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 
     /** These bytes as a text, with one U+FFFD for each byte that is no UTF-8. */

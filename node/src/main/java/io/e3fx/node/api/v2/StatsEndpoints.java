@@ -16,6 +16,7 @@ import io.e3fx.node.stats.ReadCounts;
 import io.e3fx.node.stats.SelfStats;
 import io.e3fx.node.stats.Traffic;
 import io.e3fx.node.v2.V2Event.Action;
+import io.e3fx.text.Durations;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -134,7 +135,7 @@ final class StatsEndpoints {
             json.writeName("leaderInfo").writeStartObject();
             json.writeStringProperty(
                     "leader", leadership.leader().map(MemberId::text).orElse(""));
-            json.writeStringProperty("uptime", GoText.duration(uptime.isNegative() ? Duration.ZERO : uptime));
+            json.writeStringProperty("uptime", Durations.format(uptime.isNegative() ? Duration.ZERO : uptime));
             json.writeStringProperty("startTime", GoText.time(leadership.since()));
             json.writeEndObject();
             json.writeNumberProperty("recvAppendRequestCnt", reading.receivedAppends());

@@ -1,10 +1,10 @@
 package io.e3fx.node.raft.log;
 
-import io.e3fx.node.storage.ForcedFile;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,7 +24,7 @@ final class IncomingSnapshots {
     static void deleteBroken(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             log.info("deleting an incomplete snapshot transfer from a leader: {}", transfer);
-            deleteAll(transfer);
+            Folders.delete(transfer);
         }
     }
 
@@ -33,7 +33,7 @@ final class IncomingSnapshots {
         for (Path transfer : transfers(folder)) {
             try (Stream<Path> files = Files.walk(transfer)) {
                 for (Path file : files.toList()) {
-                    ForcedFile.force(file);
+                    AtomicFile.force(file);
                 }
             }
         }
@@ -46,15 +46,6 @@ final class IncomingSnapshots {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().startsWith(TRANSFER))
                     .toList();
-        }
-    }
-
-    /** Deletes a file, or a folder with all that is in it. */
-    static void deleteAll(Path target) throws IOException {
-        try (Stream<Path> files = Files.walk(target)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.node.raft.log;
 
-import io.e3fx.node.storage.ForcedFile;
+import io.e3fx.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +115,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         for (LogFile file : all) {
             Files.delete(file.path()); // Oldest first: what is left goes on without a gap.
         }
-        ForcedFile.force(all.getFirst().path().resolveSibling("."));
+        AtomicFile.force(all.getFirst().path().resolveSibling("."));
         return true;
     }
 

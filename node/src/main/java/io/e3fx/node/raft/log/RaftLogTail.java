@@ -1,6 +1,6 @@
 package io.e3fx.node.raft.log;
 
-import io.e3fx.node.storage.ForcedFile;
+import io.e3fx.files.AtomicFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ final class RaftLogTail {
             }
             file.force(true);
         }
-        ForcedFile.force(open.get().resolveSibling("."));
+        AtomicFile.force(open.get().resolveSibling("."));
         return cut;
     }
 

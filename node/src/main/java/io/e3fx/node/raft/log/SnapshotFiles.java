@@ -1,11 +1,12 @@
 package io.e3fx.node.raft.log;
 
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.AppliedCodec;
 import io.e3fx.node.machine.CorruptDataException;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.NoRoomException;
-import io.e3fx.node.storage.ForcedFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,11 +66,9 @@ public final class SnapshotFiles implements StateMachineStorage {
         }
         newest(); // Forces it: what a life before wrote may not be on the disk.
         for (Path ours : aside) {
-            IncomingSnapshots.deleteAll(ours);
+            Folders.delete(ours);
         }
-        if (Files.exists(unfinished)) {
-            IncomingSnapshots.deleteAll(unfinished);
-        }
+        Folders.delete(unfinished);
         Files.createDirectories(unfinished);
     }
 
@@ -112,11 +111,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         String name = String.format("%016x-%016x.snap", applied.raftTerm(), applied.raftIndex());
         Path half = unfinished.resolve(name);
         Path whole = folder.resolve(name);
-        try {
-            ForcedFile.write(half, whole, out -> AppliedCodec.write(applied, out));
-        } finally {
-            Files.deleteIfExists(half); // The next snapshot has another name.
-        }
+        AtomicFile.write(half, whole, out -> AppliedCodec.write(applied, out));
         for (Found old : found(folder).stream().skip(kept).toList()) {
             Files.deleteIfExists(old.path());
         }
@@ -177,9 +172,9 @@ public final class SnapshotFiles implements StateMachineStorage {
         Optional<Found> newest = found(folder).stream().findFirst();
         if (newest.isPresent()) {
             try {
-                ForcedFile.force(newest.get().path());
-                ForcedFile.force(folder);
-                ForcedFile.force(folder.resolveSibling("."));
+                AtomicFile.force(newest.get().path());
+                AtomicFile.force(folder);
+                AtomicFile.force(folder.resolveSibling("."));
             } catch (NoSuchFileException e) {
                 // A leader's snapshot is just taking its place; Ratis asks again afterwards.
             }

@@ -2,8 +2,8 @@ package io.e3fx.node.raft.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.MemberId;
-import io.e3fx.node.storage.ForcedFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -37,7 +37,7 @@ final class TermFile {
 
     /** Returns when the renamed file is on the disk. */
     void force() throws IOException {
-        ForcedFile.force(file.resolveSibling("."));
+        AtomicFile.force(file.resolveSibling("."));
     }
 
     /**
@@ -55,7 +55,7 @@ final class TermFile {
         Properties known = new Properties();
         known.setProperty("term", Long.toString(term));
         known.setProperty("votedFor", self.text());
-        ForcedFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> known.store(out, null));
+        AtomicFile.write(file.resolveSibling(file.getFileName() + ".e3fx"), file, out -> known.store(out, null));
         return true;
     }
 

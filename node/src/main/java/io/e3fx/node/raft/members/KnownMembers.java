@@ -1,5 +1,6 @@
 package io.e3fx.node.raft.members;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.Founders;
@@ -10,7 +11,6 @@ import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.machine.CorruptDataException;
 import io.e3fx.node.raft.settings.RaftSettings;
-import io.e3fx.node.storage.ForcedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,6 +164,6 @@ public final class KnownMembers {
 
     private void write(ClusterInfo known) throws IOException {
         byte[] bytes = ClusterInfoCodec.encode(known);
-        ForcedFile.write(file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes));
+        AtomicFile.write(file, bytes);
     }
 }

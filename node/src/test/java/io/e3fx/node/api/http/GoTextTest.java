@@ -2,6 +2,7 @@ package io.e3fx.node.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ final class GoTextTest {
         "360060000000001, 100h1m0.000000001s",
     })
     void durations(long nanos, String text) {
-        assertThat(GoText.duration(Duration.ofNanos(nanos))).isEqualTo(text);
+        assertThat(Durations.format(Duration.ofNanos(nanos))).isEqualTo(text);
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ class KnownMembersTest {
     @Test
     void whoCannotBeWrittenDownWasNotMet() throws IOException {
         KnownMembers known = known();
-        Files.createDirectories(folder.resolve("peers.tmp"));
+        Files.createDirectories(folder.resolve("peers.tmp").resolve("obstacle"));
         assertThatThrownBy(() -> known.meet(A, FIRST)).isInstanceOf(IOException.class);
         assertThat(known.dataOf(A)).isEmpty();
     }

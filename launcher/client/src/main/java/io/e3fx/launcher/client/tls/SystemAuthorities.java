@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.tls;
 
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class SystemAuthorities {
             }
             for (Path file : FILES) {
                 if (Files.isReadable(file)) {
-                    return List.copyOf(PemFiles.certificates(file));
+                    return List.copyOf(Pem.certificates(file));
                 }
             }
         } catch (IOException | GeneralSecurityException _) {

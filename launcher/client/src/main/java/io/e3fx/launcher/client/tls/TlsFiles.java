@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.tls;
 
+import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -120,12 +121,12 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
 
     private KeyStore clientKeys(String password) throws IOException, GeneralSecurityException {
         KeyStore store = emptyStore();
-        if (certificate.isPresent() && key.isEmpty() && !PemFiles.isPem(certificate.get())) {
+        if (certificate.isPresent() && key.isEmpty() && !Pem.isPem(certificate.get())) {
             addPkcs12(store, certificate.get(), password.toCharArray());
-        } else if (certificate.isPresent() && (key.isPresent() || PemFiles.hasPrivateKey(certificate.get()))) {
+        } else if (certificate.isPresent() && (key.isPresent() || Pem.hasPrivateKey(certificate.get()))) {
             Path keyFile = key.orElse(certificate.get());
-            List<X509Certificate> chain = PemFiles.certificates(certificate.get());
-            PrivateKey privateKey = PemFiles.privateKey(keyFile, password);
+            List<X509Certificate> chain = Pem.certificates(certificate.get());
+            PrivateKey privateKey = Pem.privateKey(keyFile, password);
             if (!areTogether(privateKey, chain.getFirst())) {
                 throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
             }
@@ -191,7 +192,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
         List<Certificate> trusted = new ArrayList<>();
         if (trustedCa.isPresent()) {
-            trusted.addAll(PemFiles.certificates(trustedCa.get()));
+            trusted.addAll(Pem.certificates(trustedCa.get()));
         } else {
             trusted.addAll(ofJava());
             trusted.addAll(SystemAuthorities.certificates());

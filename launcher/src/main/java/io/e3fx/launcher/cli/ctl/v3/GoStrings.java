@@ -6,7 +6,6 @@ import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -109,14 +108,6 @@ final class GoStrings {
         }
         bytes.writeBytes(text.substring(end).getBytes(StandardCharsets.UTF_8));
         return bytes.toByteArray();
-    }
-
-    /** Such as {@code 1.5s} or {@code 820.4µs}. */
-    static String time(Duration time) {
-        long nanos = time.toNanos();
-        int digits = nanos < 1_000_000 ? 3 : nanos < 1_000_000_000 ? 6 : 9;
-        String unit = digits == 3 ? "µs" : digits == 6 ? "ms" : "s";
-        return BigDecimal.valueOf(nanos, digits).stripTrailingZeros().toPlainString() + unit;
     }
 
     /** Such as {@code 20 kB}. */

@@ -23,6 +23,7 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -233,7 +234,7 @@ final class V3MemberCommands {
         JsonObject health = JsonObject.EMPTY
                 .with("endpoint", endpoint)
                 .with("health", problem.isEmpty())
-                .with("took", GoStrings.time(took));
+                .with("took", Durations.format(took));
         return problem.isEmpty() ? health : health.with("error", problem);
     }
 

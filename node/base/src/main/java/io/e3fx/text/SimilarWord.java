@@ -1,4 +1,4 @@
-package io.e3fx.node.config;
+package io.e3fx.text;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * Finds the name that a mistyped word probably stands for: one that begins with the word, or differs from it by a slip of the
  * pen.
  */
-final class SimilarFlag {
+public final class SimilarWord {
     /** Fewer letters begin too many names. */
     private static final int SHORTEST_START = 3;
 
@@ -21,23 +21,24 @@ final class SimilarFlag {
     /** No name is as long; to compare them would only take time. */
     private static final int MAX_LENGTH = 100;
 
-    private SimilarFlag() {}
+    private SimilarWord() {}
 
     /**
      * The name nearest to a word: of those that begin with it, else of all that are near, the one that takes the fewest changes, the
      * first in the alphabet of several. Case doesn't count, {@code _} is a dash.
      */
-    static Optional<String> to(String word, Collection<String> names) {
+    public static Optional<String> to(String word, Collection<String> names) {
         if (word.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        String written = word.toLowerCase(Locale.ROOT).replace('_', '-');
+        String written = normalized(word);
         int most = Math.min(MOST_CHANGES, (written.length() + 1) / 2);
-        Predicate<String> beginsWithIt = name -> written.length() >= SHORTEST_START && name.startsWith(written);
+        Predicate<String> beginsWithIt =
+                name -> written.length() >= SHORTEST_START && normalized(name).startsWith(written);
         return names.stream()
-                .filter(name -> beginsWithIt.test(name) || changes(written, name) <= most)
+                .filter(name -> beginsWithIt.test(name) || changes(written, normalized(name)) <= most)
                 .min(Comparator.<String, Boolean>comparing(name -> !beginsWithIt.test(name))
-                        .thenComparingInt(name -> changes(written, name))
+                        .thenComparingInt(name -> changes(written, normalized(name)))
                         .thenComparing(Comparator.naturalOrder()));
     }
 
@@ -45,10 +46,14 @@ final class SimilarFlag {
      * The end of a message about an unknown word: the name that was probably meant, as it is written there; empty when none
      * is near.
      */
-    static String hint(String word, Collection<String> names, UnaryOperator<String> written) {
+    public static String hint(String word, Collection<String> names, UnaryOperator<String> written) {
         return to(word, names)
                 .map(name -> " (did you mean " + written.apply(name) + "?)")
                 .orElse("");
+    }
+
+    private static String normalized(String word) {
+        return word.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** How many characters have to be put in, taken out or replaced to make one of the other. */

@@ -1,4 +1,4 @@
-package io.e3fx.launcher.client;
+package io.e3fx.files;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

@@ -1,17 +1,20 @@
-package io.e3fx.node.storage;
+package io.e3fx.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ForcedFileTest {
+class AtomicFileTest {
     @TempDir
     Path folder;
 
@@ -26,7 +29,7 @@ class ForcedFileTest {
 
     @Test
     void aNewFileIsThereUnderItsNameOnly() throws Exception {
-        ForcedFile.write(half, target, out -> out.write(new byte[] {1, 2, 3}));
+        AtomicFile.write(half, target, out -> out.write(new byte[] {1, 2, 3}));
         assertThat(target).hasBinaryContent(new byte[] {1, 2, 3});
         assertThat(half).doesNotExist();
     }
@@ -34,7 +37,7 @@ class ForcedFileTest {
     @Test
     void anOldFileIsReplacedAsAWhole() throws Exception {
         Files.write(target, new byte[] {1, 2, 3, 4});
-        ForcedFile.write(half, target, out -> out.write(9));
+        AtomicFile.write(half, target, out -> out.write(9));
         assertThat(target).hasBinaryContent(new byte[] {9});
     }
 
@@ -54,7 +57,7 @@ class ForcedFileTest {
     @Test
     void whatAFailedWriterLeftIsNoPartOfTheNextFile() throws Exception {
         assertThatThrownBy(this::failHalfWay).hasMessage("full");
-        ForcedFile.write(half, target, out -> out.write(9));
+        AtomicFile.write(half, target, out -> out.write(9));
         assertThat(target).hasBinaryContent(new byte[] {9});
         assertThat(half).doesNotExist();
     }
@@ -62,7 +65,7 @@ class ForcedFileTest {
     @Test
     void theOldFileCanBeReadWhileTheNewOneIsWritten() throws Exception {
         Files.write(target, new byte[] {1});
-        ForcedFile.write(half, target, out -> {
+        AtomicFile.write(half, target, out -> {
             out.write(2);
             assertThat(target).hasBinaryContent(new byte[] {1});
         });
@@ -72,13 +75,57 @@ class ForcedFileTest {
     @Test
     void aFolderThatIsMissingIsSaid() {
         Path nowhere = folder.resolve("missing").resolve("half");
-        assertThatThrownBy(() -> ForcedFile.write(nowhere, target, out -> out.write(1)))
+        assertThatThrownBy(() -> AtomicFile.write(nowhere, target, out -> out.write(1)))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining(nowhere.toString());
     }
 
+    @Test
+    void secretsAndUserFilesAreOwnerOnlyEvenOverAReadableLeftover() throws Exception {
+        Files.writeString(folder.resolve("whole.tmp"), "leftover");
+        AtomicFile.writeSecret(target, "secret");
+        try (AtomicFile file = AtomicFile.open(half)) {
+            file.out().write(1);
+            file.commit();
+        }
+
+        assertThat(target).hasContent("secret");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("whole", "half");
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertThat(Files.getPosixFilePermissions(target))
+                    .isEqualTo(Files.getPosixFilePermissions(half))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    @Test
+    void anUncommittedFileIsDiscarded() throws Exception {
+        try (AtomicFile file = AtomicFile.open(target)) {
+            file.out().write(1);
+        }
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aBlockedRenameIsRetriedAndThenReported() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicFile.Rename blockedThreeTimes = () -> {
+            if (attempts.incrementAndGet() % 4 != 0) {
+                throw new AccessDeniedException("half");
+            }
+        };
+
+        AtomicFile.retry(blockedThreeTimes, target, 4);
+        assertThat(attempts).hasValue(4);
+        assertThatThrownBy(() -> AtomicFile.retry(blockedThreeTimes, target, 3))
+                .hasMessage("cannot replace " + target + ": read-only or open in another program");
+        assertThatThrownBy(() -> AtomicFile.retry(() -> Files.move(half, target), target, 3))
+                .isInstanceOf(NoSuchFileException.class);
+    }
+
     private void failHalfWay() throws IOException {
-        ForcedFile.write(half, target, out -> {
+        AtomicFile.write(half, target, out -> {
             out.write(new byte[] {7, 7});
             throw new IOException("full");
         });

@@ -1,4 +1,4 @@
-package io.e3fx.launcher.client.tls;
+package io.e3fx.pem;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;

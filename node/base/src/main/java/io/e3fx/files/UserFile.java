@@ -1,4 +1,4 @@
-package io.e3fx.node.files;
+package io.e3fx.files;
 
 import java.io.IOException;
 import java.io.InputStream;

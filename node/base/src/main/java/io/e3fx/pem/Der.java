@@ -1,11 +1,12 @@
-package io.e3fx.node.tls;
+package io.e3fx.pem;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
-import java.util.Arrays;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 
-/** Puts private keys in the older encodings of their algorithms into PKCS #8, the only one that Java reads. */
-final class KeyEncoding {
+/** DER encoding, and conversion of PKCS #1 and SEC 1 keys to PKCS #8, the only form that Java reads. */
+public final class Der {
     private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
     private static final int OBJECT_ID = 0x06;
@@ -22,7 +23,7 @@ final class KeyEncoding {
     /** 1.2.840.10045.2.1; its parameters are the curve. */
     private static final byte[] EC = {OBJECT_ID, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1};
 
-    private KeyEncoding() {}
+    private Der() {}
 
     /** An RSA key in PKCS #1. */
     static byte[] ofRsa(byte[] pkcs1) {
@@ -35,10 +36,14 @@ final class KeyEncoding {
      * @throws IllegalArgumentException when it isn't one, or doesn't say its curve
      */
     static byte[] ofEc(byte[] sec1) {
-        var key = new Reader(sec1).enter(SEQUENCE);
-        key.skip(INTEGER);
-        key.skip(OCTETS);
-        return pkcs8(joined(EC, key.read(CURVE)), sec1);
+        try {
+            ByteBuffer key = ByteBuffer.wrap(read(ByteBuffer.wrap(sec1), SEQUENCE));
+            read(key, INTEGER);
+            read(key, OCTETS);
+            return pkcs8(joined(EC, read(key, CURVE)), sec1);
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("truncated DER element", e);
+        }
     }
 
     private static byte[] pkcs8(byte[] algorithm, byte[] key) {
@@ -46,7 +51,7 @@ final class KeyEncoding {
     }
 
     /** One DER element. */
-    static byte[] element(int tag, byte[] content) {
+    public static byte[] element(int tag, byte[] content) {
         var head = new ByteArrayOutputStream();
         head.write(tag);
         if (content.length < 0x80) {
@@ -60,7 +65,8 @@ final class KeyEncoding {
         return joined(head.toByteArray(), content);
     }
 
-    static byte[] joined(byte[]... parts) {
+    /** {@return the concatenation} */
+    public static byte[] joined(byte[]... parts) {
         var all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);
@@ -68,51 +74,19 @@ final class KeyEncoding {
         return all.toByteArray();
     }
 
-    /** Goes through the elements of an encoding. */
-    private static final class Reader {
-        private final byte[] bytes;
-        private int at;
-
-        Reader(byte[] bytes) {
-            this.bytes = bytes;
+    /** Returns the content of the next element. */
+    private static byte[] read(ByteBuffer in, int tag) {
+        int found = in.get() & 0xff;
+        int first = in.get() & 0xff;
+        if (found != tag || first > 0x83) {
+            throw new IllegalArgumentException("unexpected DER element");
         }
-
-        Reader enter(int tag) {
-            return new Reader(read(tag));
+        int length = first < 0x80 ? first : 0;
+        for (int i = 0x80; i < first; i++) {
+            length = length << 8 | (in.get() & 0xff);
         }
-
-        void skip(int tag) {
-            read(tag);
-        }
-
-        /** The content of the next element. */
-        byte[] read(int tag) {
-            if (next() != tag) {
-                throw new IllegalArgumentException("unexpected DER element");
-            }
-            int length = next();
-            if (length > 0x80) {
-                int count = length & 0x7f;
-                if (count > 3) {
-                    throw new IllegalArgumentException("DER element too long");
-                }
-                length = 0;
-                for (int i = 0; i < count; i++) {
-                    length = length << 8 | next();
-                }
-            }
-            if (length > bytes.length - at) {
-                throw new IllegalArgumentException("truncated DER element");
-            }
-            at += length;
-            return Arrays.copyOfRange(bytes, at - length, at);
-        }
-
-        private int next() {
-            if (at == bytes.length) {
-                throw new IllegalArgumentException("truncated DER element");
-            }
-            return bytes[at++] & 0xff;
-        }
+        byte[] content = new byte[length];
+        in.get(content);
+        return content;
     }
 }

@@ -1,0 +1,178 @@
+package io.e3fx.files;
+
+import java.io.Closeable;
+import java.io.File;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.CopyOption;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Replaces a file by writing a temporary file, syncing it and renaming it, so that readers and crashes see the whole old or
+ * the whole new content. The static {@code write} methods also sync the directory. Not thread-safe.
+ */
+public final class AtomicFile implements Closeable {
+    private static final boolean IS_WINDOWS = File.separatorChar == '\\';
+    private static final int RENAME_PAUSE_MILLIS = 20;
+
+    /** One fsync of a large snapshot would delay the fsyncs of the Raft log for seconds. */
+    private static final long MAX_UNSYNCED_BYTES = 8L << 20;
+
+    private final Path temporary;
+    private final Path target;
+    private final FileChannel channel;
+    private long unsyncedBytes;
+    private boolean isCommitted;
+
+    /** Writes the content of a file. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private AtomicFile(Path temporary, Path target, FileAttribute<?>... access) throws IOException {
+        this.temporary = temporary;
+        this.target = target;
+        Files.deleteIfExists(temporary);
+        channel = FileChannel.open(temporary, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), access);
+    }
+
+    /** Starts an owner-only file in a user's folder, where {@code NAME.tmp} may belong to someone else. */
+    public static AtomicFile open(Path target) throws IOException {
+        Path temporary = target.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
+        return new AtomicFile(temporary, target, Folders.permissions(target, "rw-------"));
+    }
+
+    /** Writes UTF-8 through {@code NAME.tmp}. */
+    public static void write(Path target, String text) throws IOException {
+        write(target, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes through {@code NAME.tmp}. */
+    public static void write(Path target, byte[] bytes) throws IOException {
+        write(temporary(target), target, out -> out.write(bytes));
+    }
+
+    /** Writes through a temporary file on the same file system. */
+    public static void write(Path temporary, Path target, Content content) throws IOException {
+        new AtomicFile(temporary, target).complete(content);
+    }
+
+    /** Writes UTF-8 to a file that only its owner can ever read, on file systems with POSIX permissions. */
+    public static void writeSecret(Path target, String text) throws IOException {
+        writeSecret(target, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Writes a file that only its owner can ever read, on file systems with POSIX permissions. */
+    public static void writeSecret(Path target, Content content) throws IOException {
+        new AtomicFile(temporary(target), target, Folders.permissions(target, "rw-------")).complete(content);
+    }
+
+    private static Path temporary(Path target) {
+        return target.resolveSibling(target.getFileName() + ".tmp");
+    }
+
+    private void complete(Content content) throws IOException {
+        try (this) {
+            content.writeTo(out());
+            commit();
+        }
+        force(target.resolveSibling("."));
+    }
+
+    /** {@return an unbuffered stream to the temporary file; closing it has no effect} */
+    public OutputStream out() {
+        return new FilterOutputStream(Channels.newOutputStream(channel)) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+                unsyncedBytes += length;
+                if (unsyncedBytes > MAX_UNSYNCED_BYTES) {
+                    channel.force(false);
+                    unsyncedBytes = 0;
+                }
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    /** Syncs the content and replaces the target. Does not sync the directory, which some network file systems reject. */
+    public void commit() throws IOException {
+        channel.force(true);
+        channel.close();
+        rename(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        isCommitted = true;
+    }
+
+    /** Discards the content unless it was committed. */
+    @Override
+    public void close() throws IOException {
+        channel.close();
+        if (!isCommitted) {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Syncs a file, or the names in a directory. */
+    public static void force(Path path) throws IOException {
+        // Windows cannot open a directory, but journals renames. It syncs only files that are open for writing.
+        if (!IS_WINDOWS || !Files.isDirectory(path)) {
+            try (var file = FileChannel.open(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+                file.force(true);
+            }
+        }
+    }
+
+    /** As {@link Files#move}, but retries for two seconds on Windows, where any reader or virus scanner blocks a rename. */
+    public static void rename(Path source, Path target, CopyOption... options) throws IOException {
+        if (IS_WINDOWS) {
+            retry(() -> Files.move(source, target, options), target, 100);
+        } else {
+            Files.move(source, target, options);
+        }
+    }
+
+    @FunctionalInterface
+    interface Rename {
+        void run() throws IOException;
+    }
+
+    static void retry(Rename rename, Path target, int maxAttempts) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                rename.run();
+                return;
+            } catch (FileSystemException e) {
+                // A sharing violation has no exception class of its own.
+                if (!(e instanceof AccessDeniedException) && e.getClass() != FileSystemException.class) {
+                    throw e;
+                }
+                if (attempt == maxAttempts) {
+                    String reason = e.getReason() == null ? "read-only or open in another program" : e.getReason();
+                    throw new IOException("cannot replace " + target + ": " + reason, e);
+                }
+            }
+            try {
+                Thread.sleep(RENAME_PAUSE_MILLIS);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while replacing " + target);
+            }
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.e3fx.pem;
+
+import io.e3fx.files.FileText;
+import io.e3fx.files.UserFile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.Key;
+import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.BadPaddingException;
+
+/** Reads certificates and keys in PEM (RFC 7468). Error messages are etcd's where it has one. */
+public final class Pem {
+    /** Far above any bundle of authorities. */
+    public static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    private static final String CERTIFICATE = "CERTIFICATE";
+    private static final String KEY = "PRIVATE KEY";
+    private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "EdDSA");
+    private static final List<String> KEY_LABELS = List.of(KEY, "RSA " + KEY, "EC " + KEY, "ENCRYPTED " + KEY);
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([^\\r\\n]+?)-----");
+    private static final Pattern BLOCK = Pattern.compile(BEGIN + "(.*?)-----END \\1-----", Pattern.DOTALL);
+    private static final Pattern CIPHER = Pattern.compile("DEK-Info: *(\\S+)");
+
+    private Pem() {}
+
+    /** The prefix is the text before BEGIN on its line; the cipher is that of an encrypted PKCS #1 or SEC 1 key. */
+    private record Block(String prefix, String label, Optional<String> cipher, String base64) {}
+
+    /** {@return whether a file has any PEM block} */
+    public static boolean isPem(Path path) throws IOException {
+        return !blocks(path).isEmpty();
+    }
+
+    /** {@return whether a file has a private key} */
+    public static boolean hasPrivateKey(Path path) throws IOException {
+        return blocks(path).stream().anyMatch(block -> block.label().endsWith(KEY));
+    }
+
+    /**
+     * Reads all certificates in a file.
+     *
+     * @param path the file
+     * @return at least one, in the file's order
+     * @throws IOException with one line for the user
+     */
+    public static List<X509Certificate> certificates(Path path) throws IOException {
+        List<Block> blocks = blocks(path);
+        var certificates = new ArrayList<X509Certificate>();
+        for (Block block : blocks) {
+            if (block.label().equals(CERTIFICATE)) {
+                certificates.add(certificate(path, block));
+            }
+        }
+        if (!certificates.isEmpty()) {
+            return certificates;
+        }
+        if (blocks.isEmpty()) {
+            throw wrong(path, "tls: failed to find any PEM data in certificate input");
+        }
+        throw wrong(
+                path,
+                blocks.stream().anyMatch(block -> block.label().endsWith(KEY))
+                        ? "tls: failed to find certificate PEM data in certificate input, but did find a"
+                                + " private key; PEM inputs may have been switched"
+                        : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input");
+    }
+
+    /**
+     * Reads the first private key in a file.
+     *
+     * @throws IOException with one line for the user
+     */
+    public static PrivateKey privateKey(Path path) throws IOException {
+        return privateKey(path, "", "store it unencrypted");
+    }
+
+    /** Reads the first private key in a file, and decrypts it if necessary. The password may be empty. */
+    public static PrivateKey privateKey(Path path, String password) throws IOException {
+        return privateKey(path, password, "a password is required");
+    }
+
+    private static PrivateKey privateKey(Path path, String password, String remedy) throws IOException {
+        List<Block> blocks = blocks(path);
+        Optional<Block> key = blocks.stream()
+                .filter(block -> block.label().endsWith(KEY))
+                .min(Comparator.comparing(block -> !KEY_LABELS.contains(block.label())));
+        if (key.isPresent()) {
+            Block block = key.get();
+            boolean isEncrypted = block.cipher().isPresent() || block.label().startsWith("ENCRYPTED ");
+            if (isEncrypted && password.isEmpty()) {
+                throw wrong(path, "tls: the private key is encrypted; " + remedy);
+            }
+            return key(path, block.label(), isEncrypted ? decrypted(path, block, password) : content(path, block));
+        }
+        if (blocks.isEmpty()) {
+            throw wrong(path, "tls: failed to find any PEM data in key input");
+        }
+        throw wrong(
+                path,
+                blocks.getFirst().label().equals(CERTIFICATE)
+                        ? "tls: found a certificate rather than a key in the PEM for the private key"
+                        : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input");
+    }
+
+    /**
+     * Reads the first public key in a file, or else the key of its first certificate.
+     *
+     * @throws IOException with one line for the user
+     */
+    public static PublicKey publicKey(Path path) throws IOException {
+        for (Block block : blocks(path)) {
+            if (block.label().equals("PUBLIC KEY")) {
+                var encoded = new X509EncodedKeySpec(content(path, block));
+                return decoded(factory -> factory.generatePublic(encoded))
+                        .orElseThrow(() -> wrong(path, "failed to parse public key"));
+            }
+        }
+        return certificates(path).getFirst().getPublicKey();
+    }
+
+    @FunctionalInterface
+    private interface KeyDecoder<K> {
+        K decode(KeyFactory factory) throws InvalidKeySpecException;
+    }
+
+    /** Tries each algorithm. */
+    private static <K extends Key> Optional<K> decoded(KeyDecoder<K> decoder) {
+        for (String algorithm : KEY_ALGORITHMS) {
+            try {
+                return Optional.of(decoder.decode(KeyFactory.getInstance(algorithm)));
+            } catch (InvalidKeySpecException _) {
+                // Of another algorithm, or of none.
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static X509Certificate certificate(Path path, Block block) throws IOException {
+        try {
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(content(path, block)));
+        } catch (CertificateException e) {
+            throw wrong(path, "x509: malformed certificate");
+        }
+    }
+
+    private static byte[] decrypted(Path path, Block block, String password) throws IOException {
+        byte[] der = content(path, block);
+        try {
+            return block.cipher().isPresent()
+                    ? EncryptedKeys.older(der, block.cipher().get(), password)
+                    : EncryptedKeys.pkcs8(der, password);
+        } catch (BadPaddingException | InvalidKeySpecException | InvalidKeyException e) {
+            throw wrong(path, "tls: wrong password for the private key");
+        } catch (GeneralSecurityException | IOException e) {
+            throw wrong(path, "tls: cannot decrypt the private key: " + e.getMessage());
+        }
+    }
+
+    private static PrivateKey key(Path path, String label, byte[] der) throws IOException {
+        byte[] pkcs8;
+        try {
+            pkcs8 = switch (label) {
+                case "RSA PRIVATE KEY" -> Der.ofRsa(der);
+                case "EC PRIVATE KEY" -> Der.ofEc(der);
+                default -> der;
+            };
+        } catch (IllegalArgumentException e) {
+            throw wrong(path, "tls: failed to parse private key");
+        }
+        return decoded(factory -> factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8)))
+                .orElseThrow(() -> wrong(path, "tls: failed to parse private key"));
+    }
+
+    private static List<Block> blocks(Path path) throws IOException {
+        byte[] bytes = UserFile.read(path, MAX_BYTES);
+        // The blocks are ASCII, and the comments around them may be in any encoding.
+        String text = FileText.decode(bytes) instanceof FileText.Decoded(String decoded)
+                ? decoded
+                : new String(bytes, StandardCharsets.ISO_8859_1);
+        var blocks = new ArrayList<Block>();
+        Matcher block = BLOCK.matcher(text);
+        for (int end = 0; block.find(); end = block.end()) {
+            String before = text.substring(end, block.start());
+            Matcher cipher = CIPHER.matcher(block.group(2));
+            boolean hasCipher = cipher.find();
+            blocks.add(new Block(
+                    before.substring(Math.max(before.lastIndexOf('\n'), before.lastIndexOf('\r')) + 1)
+                            .strip(),
+                    block.group(1),
+                    hasCipher ? Optional.of(cipher.group(1)) : Optional.empty(),
+                    block.group(2).substring(hasCipher ? cipher.end() : 0).replaceAll("(?m)^.*:.*", "")));
+        }
+        Matcher begin = BEGIN.matcher(text);
+        if (blocks.isEmpty() && begin.find()) {
+            throw wrong(path, "tls: PEM block " + begin.group(1) + " has no END line");
+        }
+        // A certificate that was commented out must not be trusted. Other text may precede blocks only if none starts a
+        // line.
+        List<Block> regular = blocks.stream()
+                .filter(found -> found.prefix().matches("\\P{Graph}*"))
+                .toList();
+        return regular.isEmpty()
+                ? blocks.stream()
+                        .filter(found -> !found.prefix().matches("\\P{Graph}*(#|;|//).*"))
+                        .toList()
+                : regular;
+    }
+
+    private static byte[] content(Path path, Block block) throws IOException {
+        try {
+            return Base64.getMimeDecoder().decode(block.base64());
+        } catch (IllegalArgumentException e) {
+            throw wrong(path, "tls: a PEM block is not valid base64");
+        }
+    }
+
+    private static IOException wrong(Path path, String reason) {
+        return new IOException(reason + " (" + path + ")");
+    }
+}

@@ -1,0 +1,5 @@
+/** Durations as text, and suggestions for mistyped words. */
+@NullMarked
+package io.e3fx.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -26,8 +26,14 @@ set "JAVA=%JDK%\bin\java.exe"
 if "%~1"=="" goto app
 if /i "%~1"=="app" goto app
 if /i "%~1"=="node" goto node
+rem Commands print UTF-8. Without "<nul", chcp would consume redirected input.
+set "PAGE="
+for /f "tokens=2 delims=:." %%C in ('chcp ^<nul 2^>nul') do set "PAGE=%%C"
+if defined PAGE chcp 65001 <nul >nul 2>nul
 "%JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "%LIB%\app\*" "-De3fx.node.lib=%LIB%\node" io.e3fx.launcher.cli.Main %*
-exit /b %ERRORLEVEL%
+set "STATUS=%ERRORLEVEL%"
+if defined PAGE chcp %PAGE% <nul >nul 2>nul
+exit /b %STATUS%
 
 :app
 "%JAVA%" "--module-path=%LIB%\javafx" --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED -XX:+UseSerialGC -cp "%LIB%\app\*" "-De3fx.node.lib=%LIB%\node" io.e3fx.app.Main
@@ -67,6 +73,8 @@ if errorlevel 1 (
 if not exist "%RUNS%" mkdir "%RUNS%"
 if exist "%RUNS%\current" (echo Building e3fx ^(sources changed^)... 1>&2) else (echo Building e3fx ^(first time, a few minutes^)... 1>&2)
 type nul > "%RUNS%\begun"
+rem Jars of other versions must not stay beside the new ones.
+for %%D in (node\target\lib launcher\target\lib app\target\lib app\target\javafx packaging\target\e3fx) do if exist "%ROOT%\%%D" rmdir /s /q "%ROOT%\%%D"
 set "JAVA_HOME=%JDK%"
 call mvn -B -f "%ROOT%\pom.xml" -P "!format" -Dlint.skip -Dmaven.test.skip=true package 1>&2
 if errorlevel 1 (
@@ -81,4 +89,7 @@ if errorlevel 1 (
 )
 > "%RUNS%\current" echo %ID%
 powershell -NoProfile -Command "(Get-Item \"$env:RUNS\current\").LastWriteTimeUtc=(Get-Item \"$env:RUNS\begun\").LastWriteTimeUtc"
+rem Removes older builds, except those that "e3fx eject" printed. Windows does not rename a folder whose jars are in use.
+for /d %%D in ("%RUNS%\2*") do if not "%%~nxD"=="%ID%" if not exist "%%~D\ejected" ren "%%~D" "old-%%~nxD" 2>nul
+for /d %%D in ("%RUNS%\old-*") do rmdir /s /q "%%~D"
 exit /b 0

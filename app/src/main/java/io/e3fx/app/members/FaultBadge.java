@@ -1,10 +1,10 @@
 package io.e3fx.app.members;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.text.Durations;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

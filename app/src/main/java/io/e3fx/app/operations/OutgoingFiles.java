@@ -27,6 +27,10 @@ public final class OutgoingFiles {
     /** What no name of a file may have on one system or another. */
     private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
 
+    /** The start of a name that Windows treats as a device, with or without an extension. */
+    private static final String DEVICE =
+            "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
+
     private OutgoingFiles() {}
 
     /**
@@ -91,12 +95,16 @@ public final class OutgoingFiles {
 
     /** A name that a file can have on every system, for something that is called so. */
     public static String fileName(String called) {
-        String name = called.replaceAll(UNFIT, "_");
+        String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
         if (UserFiles.isMetadata(name)) {
             // An import would skip it.
             return name + "_";
         }
-        return name.isBlank() || name.matches("\\.{1,2}") ? "_" : name;
+        if (name.isBlank() || name.matches("\\.{1,2}")) {
+            return "_";
+        }
+        // Windows drops trailing dots and spaces.
+        return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
     }
 
     /** Two keys may have the same name where signs are not told apart. */

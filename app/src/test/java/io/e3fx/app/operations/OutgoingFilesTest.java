@@ -46,6 +46,14 @@ class OutgoingFilesTest {
     }
 
     @Test
+    void namesThatWindowsReservesAreChanged() {
+        assertThat(Stream.of("nul", "CON.txt", "aux .tar.gz", "com1", "a.", "a ", "...", "console", "com10", "a.nul")
+                        .map(OutgoingFiles::fileName))
+                .containsExactly(
+                        "nul_", "CON_.txt", "aux_ .tar.gz", "com1_", "a._", "a _", "..._", "console", "com10", "a.nul");
+    }
+
+    @Test
     void anyBytesAreWrittenAsTheyAreAndNoNameHasAMark() throws Exception {
         cluster.put("plain", Bytes.parse("\"\\xff\\x00a\""));
         assertThat(write("plain")).containsExactly(folder.resolve("plain"));

@@ -3,24 +3,21 @@ package io.e3fx.launcher.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Starts a process apart from our terminal. */
+/** Starts a process that the signals of our terminal do not affect. */
 final class DetachedProcess {
-
-    /**
-     * Programs that run the rest of their arguments in the same process, in a session of its own, or at least without a
-     * hang-up.
-     */
-    private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin/setsid"), Path.of("/usr/bin/nohup"));
+    /** For systems without setsid, such as macOS. Ignored signals stay ignored across exec, and in the JVM. */
+    static final List<String> IGNORING_SIGNALS =
+            List.of("/bin/sh", "-c", "trap '' HUP INT QUIT TSTP; exec \"$@\"", "e3fx");
 
     private DetachedProcess() {}
 
-    /** The words before the command; none where the system has no such program. */
+    /** The words to put before a command, which then runs with the same process ID; none on Windows. */
     static List<String> awayFrom() {
-        return PROGRAMS.stream()
-                .filter(Files::isExecutable)
+        return Stream.of(List.of("/usr/bin/setsid"), IGNORING_SIGNALS)
+                .filter(words -> Files.isExecutable(Path.of(words.getFirst())))
                 .findFirst()
-                .map(program -> List.of(program.toString()))
                 .orElse(List.of());
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.ProcessTable.End;
 import io.e3fx.launcher.cluster.ProcessTable.Run;
 import java.io.IOException;
@@ -72,6 +73,9 @@ final class ProcessTableFile {
         runs = next;
         try {
             files.saveRuns(next);
+        } catch (AtomicFile.BlockedException e) {
+            System.getLogger(ProcessTableFile.class.getName())
+                    .log(System.Logger.Level.WARNING, "member status may be out of date: " + e.getMessage());
         } catch (IOException _) {
             // The file only helps others to look; the members themselves report a full disk.
         }

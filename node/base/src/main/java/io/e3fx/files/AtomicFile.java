@@ -43,6 +43,15 @@ public final class AtomicFile implements Closeable {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Windows still rejects a rename after all retries. */
+    public static final class BlockedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private BlockedException(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
     private AtomicFile(Path temporary, Path target, FileAttribute<?>... access) throws IOException {
         this.temporary = temporary;
         this.target = target;
@@ -164,7 +173,7 @@ public final class AtomicFile implements Closeable {
                 }
                 if (attempt == maxAttempts) {
                     String reason = e.getReason() == null ? "read-only or open in another program" : e.getReason();
-                    throw new IOException("cannot replace " + target + ": " + reason, e);
+                    throw new BlockedException("cannot replace " + target + ": " + reason, e);
                 }
             }
             try {

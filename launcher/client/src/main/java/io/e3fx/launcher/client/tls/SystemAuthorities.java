@@ -29,29 +29,36 @@ final class SystemAuthorities {
         String os = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         try {
             if (os.contains("win")) {
-                return ofStore("Windows-ROOT");
+                return ofStores("Windows-ROOT");
             }
             if (os.contains("mac")) {
-                return ofStore("KeychainStore-ROOT");
+                // Apple's roots, and the CAs that the user or their company added.
+                return ofStores("KeychainStore-ROOT", "KeychainStore");
             }
             for (Path file : FILES) {
                 if (Files.isReadable(file)) {
                     return List.copyOf(Pem.certificates(file));
                 }
             }
-        } catch (IOException | GeneralSecurityException _) {
+        } catch (IOException _) {
             // Java's own authorities must do then.
         }
         return List.of();
     }
 
-    private static List<Certificate> ofStore(String type) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(type);
-        store.load(null, null);
+    private static List<Certificate> ofStores(String... types) {
         List<Certificate> certificates = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isCertificateEntry(alias)) {
-                certificates.add(store.getCertificate(alias));
+        for (String type : types) {
+            try {
+                KeyStore store = KeyStore.getInstance(type);
+                store.load(null, null);
+                for (String alias : Collections.list(store.aliases())) {
+                    if (store.isCertificateEntry(alias)) {
+                        certificates.add(store.getCertificate(alias));
+                    }
+                }
+            } catch (IOException | GeneralSecurityException _) {
+                // An unreadable store must not hide the others.
             }
         }
         return certificates;

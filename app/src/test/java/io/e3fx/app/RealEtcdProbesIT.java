@@ -1,0 +1,62 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.MemberFacts;
+import io.e3fx.app.session.Session;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.tls.TlsFiles;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class RealEtcdProbesIT {
+
+    @Test
+    @Timeout(120)
+    void quotaAndCertificatesAreReadOverMutualTls(@TempDir Path folder) throws Exception {
+        Certificates files = Certificates.in(folder.resolve("pki"));
+        ClusterAccess.Tls tls = ClusterAccess.Tls.read(
+                new TlsFiles(
+                        Optional.of(files.file("ca.crt")),
+                        Optional.of(files.file("client.crt")),
+                        Optional.of(files.file("client.key"))),
+                "");
+        BlockingQueue<ClusterView> polls = new LinkedBlockingQueue<>();
+        try (OneMember member = OneMember.ofEtcdWithoutV2(folder, files).awaitServing();
+                Session session = new Session(
+                        new ClusterAccess(
+                                        Endpoint.parseList(member.url()),
+                                        Optional.empty(),
+                                        Optional.of(tls),
+                                        AddressMap.NONE)
+                                .with(ApiVersion.V3),
+                        _ -> {},
+                        polls::add,
+                        _ -> {},
+                        InstantSource.system())) {
+            session.start();
+            Optional<MemberFacts> facts = Optional.empty();
+            while (facts.isEmpty()) {
+                facts = polls.take().members().stream()
+                        .findFirst()
+                        .flatMap(session::facts)
+                        .filter(known -> known.quotaBytes().isPresent());
+            }
+
+            assertThat(facts.get().quotaBytes()).hasValue(2L << 30);
+            assertThat(facts.get().certificate().orElseThrow().notAfter()).isAfter(Instant.now());
+            assertThat(tls.clientCertificate().orElseThrow().notAfter()).isAfter(Instant.now());
+        }
+    }
+}

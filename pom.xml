@@ -20,6 +20,7 @@
     <module>icons</module>
     <module>node/base</module>
     <module>node/messages</module>
+    <module>node/snapshot</module>
     <module>node</module>
     <module>.ci/lint</module>
     <module>launcher/client</module>
@@ -81,6 +82,7 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>icons</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>

@@ -77,6 +77,7 @@
               <compileSourceRoots>
                 <root>${maven.multiModuleProjectDirectory}/icons/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/base/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/main/java</root>
@@ -98,6 +99,7 @@
                 <root>${maven.multiModuleProjectDirectory}/icons/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/base/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/messages/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/test/java</root>

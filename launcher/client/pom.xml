@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-client-transport</artifactId></dependency>
     <!-- Exceptions report everything that Jetty logs. -->

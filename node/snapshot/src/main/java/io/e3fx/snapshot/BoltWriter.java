@@ -1,0 +1,152 @@
+package io.e3fx.snapshot;
+
+import static io.e3fx.snapshot.BoltMeta.ELEMENT_BYTES;
+import static io.e3fx.snapshot.BoltMeta.PAGE_HEADER_BYTES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Produces the pages of a bbolt database after the meta pages, one at a time: each bucket's leaves, then its branches, and last
+ * the leaf of buckets. There is no free list and no inline bucket.
+ */
+final class BoltWriter {
+    private static final int PAGE_BYTES = 4096;
+
+    /** So many revision keys fit into one branch page. */
+    private static final int MAX_CHILDREN = 100;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Pair(byte[] key, byte[] value) {
+        long leafBytes() {
+            return (long) ELEMENT_BYTES + key.length + value.length;
+        }
+    }
+
+    /** bbolt panics on a later write unless the key is exactly the child's first key. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Child(byte[] firstKey, long page) {}
+
+    private final Queue<Map.Entry<String, Iterable<Pair>>> buckets;
+    private final Queue<byte[]> ready = new ArrayDeque<>();
+    private final List<Pair> roots = new ArrayList<>();
+    private final List<Child> leaves = new ArrayList<>();
+    private @Nullable Iterator<Pair> pairs;
+    private @Nullable Pair pending;
+    private long pageCount = 2;
+    private long rootPage;
+
+    /** Each bucket's pairs must be sorted by unsigned key. */
+    BoltWriter(SortedMap<String, Iterable<Pair>> buckets) {
+        this.buckets = new ArrayDeque<>(buckets.entrySet());
+    }
+
+    /** The next page with its overflow; absent after the last. */
+    Optional<byte[]> next() {
+        if (ready.isEmpty() && !buckets.isEmpty()) {
+            advance();
+        }
+        return Optional.ofNullable(ready.poll());
+    }
+
+    /** Valid after the last page. */
+    BoltMeta meta(long transaction) {
+        return new BoltMeta(PAGE_BYTES, rootPage, pageCount, transaction);
+    }
+
+    private void advance() {
+        if (pairs == null) {
+            pairs = buckets.element().getValue().iterator();
+            pending = pairs.hasNext() ? pairs.next() : null;
+        }
+        List<Pair> leaf = new ArrayList<>();
+        long bytes = PAGE_HEADER_BYTES;
+        // A leaf with overflow takes further pairs while they fit into its last page.
+        while (pending != null && (leaf.isEmpty() || pages(bytes + pending.leafBytes()) == pages(bytes))) {
+            bytes += pending.leafBytes();
+            leaf.add(pending);
+            pending = pairs.hasNext() ? pairs.next() : null;
+        }
+        leaves.add(new Child(leaf.isEmpty() ? new byte[0] : leaf.getFirst().key(), leaf(leaf, 0)));
+        if (pending == null) {
+            finishBucket();
+        }
+    }
+
+    private void finishBucket() {
+        List<Child> level = List.copyOf(leaves);
+        while (level.size() > 1) {
+            // Even shares, because bbolt panics when it rebalances below a branch with one child.
+            int branches = Math.ceilDiv(level.size(), MAX_CHILDREN);
+            List<Child> above = new ArrayList<>();
+            for (long i = 0; i < branches; i++) {
+                above.add(branch(
+                        level.subList((int) (i * level.size() / branches), (int) ((i + 1) * level.size() / branches))));
+            }
+            level = above;
+        }
+        ByteBuffer header = ByteBuffer.allocate(BoltMeta.BUCKET_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        roots.add(new Pair(
+                buckets.remove().getKey().getBytes(UTF_8),
+                header.putLong(level.getFirst().page()).array()));
+        leaves.clear();
+        pairs = null;
+        if (buckets.isEmpty()) {
+            rootPage = leaf(roots, BoltMeta.BUCKET);
+        }
+    }
+
+    private long leaf(List<Pair> elements, int flags) {
+        ByteBuffer page = page(
+                BoltMeta.LEAF,
+                elements.size(),
+                elements.stream().mapToLong(Pair::leafBytes).sum());
+        int data = PAGE_HEADER_BYTES + elements.size() * ELEMENT_BYTES;
+        for (Pair pair : elements) {
+            int position = data - page.position();
+            page.putInt(flags).putInt(position).putInt(pair.key().length).putInt(pair.value().length);
+            page.put(data, pair.key()).put(data + pair.key().length, pair.value());
+            data += pair.key().length + pair.value().length;
+        }
+        return page.getLong(0);
+    }
+
+    private Child branch(List<Child> children) {
+        long bytes = children.stream()
+                .mapToLong(child -> (long) ELEMENT_BYTES + child.firstKey().length)
+                .sum();
+        ByteBuffer page = page(BoltMeta.BRANCH, children.size(), bytes);
+        int data = PAGE_HEADER_BYTES + children.size() * ELEMENT_BYTES;
+        for (Child child : children) {
+            int position = data - page.position();
+            page.putInt(position).putInt(child.firstKey().length).putLong(child.page());
+            page.put(data, child.firstKey());
+            data += child.firstKey().length;
+        }
+        return new Child(children.getFirst().firstKey(), page.getLong(0));
+    }
+
+    /** Queues a page, positioned at its first element. */
+    private ByteBuffer page(short kind, int count, long contentBytes) {
+        int pages = pages(PAGE_HEADER_BYTES + contentBytes);
+        ByteBuffer page = ByteBuffer.allocate(pages * PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        page.putLong(pageCount).putShort(kind).putShort((short) count).putInt(pages - 1);
+        pageCount += pages;
+        ready.add(page.array());
+        return page;
+    }
+
+    private static int pages(long bytes) {
+        return Math.toIntExact(Math.ceilDiv(bytes, PAGE_BYTES));
+    }
+}

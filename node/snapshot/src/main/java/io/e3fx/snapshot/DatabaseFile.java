@@ -1,0 +1,214 @@
+package io.e3fx.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.e3fx.snapshot.SnapshotException.Reason;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes of a bbolt database, with its length checked. A gzipped file is decompressed into a temporary one. Thread-safe. Not
+ * a {@code FileChannel}, which the interruption of one reader would close for all.
+ */
+final class DatabaseFile implements Closeable {
+    private static final int HASH_BYTES = 32;
+
+    /** etcd recognizes the hash by the file's length modulo this. */
+    private static final int SECTOR_BYTES = 512;
+
+    private static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /** How much longer than its pages a member's database may be. */
+    private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
+
+    private static final String GZIP = "\u001f\u008b";
+    private static final int TAR_MAGIC_OFFSET = 257;
+    private static final Map<String, String> ARCHIVES =
+            Map.of("PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "(\u00b5/\u00fd", "zstd", GZIP, "gzip");
+
+    private final RandomAccessFile file;
+    private final BoltMeta meta;
+    private final long length;
+    private final @Nullable Path temporary;
+
+    private DatabaseFile(Path path, BoltMeta meta, @Nullable Path temporary) throws IOException {
+        this.length = Files.size(path);
+        if (length < meta.databaseBytes()) {
+            throw SnapshotException.truncated("it has " + length + " of " + meta.databaseBytes() + " bytes");
+        }
+        if (length % SECTOR_BYTES != 0 && !hasHash()) {
+            throw length < meta.databaseBytes() + HASH_BYTES
+                    ? SnapshotException.truncated("its SHA-256 is incomplete")
+                    : SnapshotException.corrupt("there are extra bytes at its end");
+        }
+        this.meta = meta;
+        this.temporary = temporary;
+        this.file = new RandomAccessFile(path.toFile(), "r");
+    }
+
+    /** Opens a file for reading; {@code progress} receives the share that has been decompressed. */
+    static DatabaseFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
+        if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
+            throw SnapshotException.foreign("it is not a regular file");
+        }
+        if (!Files.isReadable(path)) {
+            throw new AccessDeniedException(path.toString());
+        }
+        byte[] head;
+        try (InputStream in = new FileInputStream(path.toFile())) {
+            head = in.readNBytes(HEAD_BYTES);
+        }
+        if (!new String(head, ISO_8859_1).startsWith(GZIP)) {
+            return new DatabaseFile(path, meta(head), null);
+        }
+        Path temporary = Files.createTempFile("e3fx-snapshot-", ".db");
+        try {
+            var database = new DatabaseFile(temporary, decompress(path, temporary, progress), temporary);
+            // Where an open file can be deleted, even a killed process leaves no copy.
+            if (!temporary.toFile().delete()) {
+                temporary.toFile().deleteOnExit();
+            }
+            return database;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            Files.deleteIfExists(temporary);
+            throw e;
+        }
+    }
+
+    private static BoltMeta decompress(Path from, Path to, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        try (InputStream raw = new FileInputStream(from.toFile());
+                InputStream in = new GZIPInputStream(raw, BUFFER_BYTES);
+                OutputStream out = Files.newOutputStream(to)) {
+            byte[] bytes = in.readNBytes(HEAD_BYTES);
+            BoltMeta meta = meta(bytes);
+            if (meta.databaseBytes() > to.toFile().getUsableSpace()) {
+                throw new SnapshotException(
+                        Reason.TOO_LARGE,
+                        "decompressing the snapshot needs " + (meta.databaseBytes() >> 20) + " MiB in "
+                                + to.getParent());
+            }
+            for (long done = 0; bytes.length > 0; bytes = in.readNBytes(BUFFER_BYTES)) {
+                out.write(bytes);
+                done += bytes.length;
+                if (done > meta.databaseBytes() + MAX_PREALLOCATED_BYTES) {
+                    throw SnapshotException.corrupt("there are extra bytes at its end");
+                }
+                checkInterrupted();
+                progress.accept(Math.min(1, (double) done / meta.databaseBytes()));
+            }
+            return meta;
+        } catch (EOFException _) {
+            throw SnapshotException.truncated("its gzip data ends early");
+        } catch (ZipException e) {
+            throw SnapshotException.corrupt("its gzip data is invalid (" + e.getMessage() + ")");
+        }
+    }
+
+    private static BoltMeta meta(byte[] head) throws SnapshotException {
+        ByteBuffer bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        Optional<BoltMeta> meta = BoltMeta.newest(bytes);
+        if (meta.isPresent()) {
+            return meta.get();
+        }
+        if (BoltMeta.hasMagic(bytes)) {
+            throw head.length < BoltMeta.BYTES
+                    ? SnapshotException.truncated("it has only " + head.length + " bytes")
+                    : SnapshotException.corrupt("both meta pages are invalid");
+        }
+        throw foreign(new String(head, ISO_8859_1));
+    }
+
+    private static SnapshotException foreign(String head) {
+        if (head.startsWith("e3fx-snap")) {
+            return new SnapshotException(Reason.E3FX_SAVE, "not an etcd snapshot: it was written by \"e3fx save\"");
+        }
+        return SnapshotException.foreign(ARCHIVES.entrySet().stream()
+                .filter(archive -> head.startsWith(archive.getKey()))
+                .map(Map.Entry::getValue)
+                .findAny()
+                .or(() -> Optional.of("tar").filter(_ -> head.startsWith("ustar", TAR_MAGIC_OFFSET)))
+                .map(kind -> "it is a " + kind + " archive; extract it first")
+                .orElse(head.isEmpty() ? "the file is empty" : "it has no bbolt database header"));
+    }
+
+    BoltMeta meta() {
+        return meta;
+    }
+
+    boolean hasHash() {
+        return length % SECTOR_BYTES == HASH_BYTES;
+    }
+
+    void verifyHash(DoubleConsumer progress) throws IOException, InterruptedException {
+        MessageDigest digest = sha256();
+        long end = length - HASH_BYTES;
+        for (long done = 0; done < end; done += BUFFER_BYTES) {
+            digest.update(read(done, (int) Math.min(BUFFER_BYTES, end - done)));
+            checkInterrupted();
+            progress.accept((double) done / end);
+        }
+        if (!Arrays.equals(digest.digest(), read(end, HASH_BYTES).array())) {
+            throw SnapshotException.corrupt("its SHA-256 does not match its content");
+        }
+    }
+
+    /** A new little-endian buffer with these bytes. */
+    synchronized ByteBuffer read(long offset, int count) throws IOException {
+        byte[] bytes = new byte[count];
+        try {
+            file.seek(offset);
+            file.readFully(bytes);
+        } catch (EOFException _) {
+            throw changed();
+        }
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    static SnapshotException changed() {
+        return new SnapshotException(Reason.CHANGED, "the file has changed since it was opened");
+    }
+
+    static void checkInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+        if (temporary != null) {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.e3fx.snapshot;
+
+import java.io.IOException;
+
+/** A file cannot be read as a snapshot. The message names the cause, but not the file. */
+public final class SnapshotException extends IOException {
+    /** The kind of cause. */
+    public enum Reason {
+        /** The file is something else. */
+        FOREIGN,
+        /** The file was written by {@code e3fx save}. */
+        E3FX_SAVE,
+        TRUNCATED,
+        CORRUPT,
+        /** The file was modified after it was opened. */
+        CHANGED,
+        /** Memory or temporary disk space does not suffice. */
+        TOO_LARGE
+    }
+
+    private final Reason reason;
+
+    SnapshotException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    static SnapshotException foreign(String detail) {
+        return new SnapshotException(Reason.FOREIGN, "not an etcd snapshot: " + detail);
+    }
+
+    static SnapshotException truncated(String detail) {
+        return new SnapshotException(Reason.TRUNCATED, "the snapshot is truncated: " + detail);
+    }
+
+    static SnapshotException corrupt(String detail) {
+        return new SnapshotException(Reason.CORRUPT, "the snapshot is corrupt: " + detail);
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,156 @@
+package io.e3fx.snapshot;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.snapshot.BoltReader.Page;
+import io.e3fx.snapshot.BoltWriter.Pair;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import java.util.zip.CRC32C;
+
+/**
+ * A file of {@code etcdctl snapshot save} or a member's {@code member/snap/db}, open for reading. Thread-safe. Long operations
+ * report the completed share, from 0 to 1, very often and on the calling thread, and end when it is interrupted.
+ */
+public final class SnapshotFile implements Closeable {
+    private final DatabaseFile file;
+    private final BoltReader reader;
+    private final Page keys;
+    private final SnapshotInfo info;
+
+    /** Receives the changes of a snapshot. */
+    public interface ChangeVisitor {
+        void visit(Change change) throws IOException, InterruptedException;
+    }
+
+    /** Where a row's value is in the file, and its CRC-32C when it was first read. */
+    record Location(long offset, int bytes, int crc) {}
+
+    interface RowVisitor {
+        void visit(Change change, Location location) throws IOException, InterruptedException;
+    }
+
+    private SnapshotFile(DatabaseFile file) throws IOException, InterruptedException {
+        this.file = file;
+        this.reader = new BoltReader(file);
+        Map<String, Page> buckets = reader.buckets();
+        Page keyBucket = buckets.get(Buckets.KEY);
+        if (keyBucket == null || !buckets.containsKey(Buckets.META)) {
+            throw SnapshotException.foreign("it is a bbolt database of another program");
+        }
+        this.keys = keyBucket;
+        Map<String, List<Pair>> rows = new HashMap<>();
+        for (String name : Buckets.OF_INFO) {
+            Page root = buckets.get(name);
+            rows.put(name, root == null ? List.of() : pairs(reader, root));
+        }
+        long[] lastRevision = {0};
+        reader.forLastLeaf(keys, entry -> lastRevision[0] = Buckets.revision(entry.key()));
+        this.info = Buckets.info(rows, lastRevision[0]);
+    }
+
+    static List<Pair> pairs(BoltReader reader, Page bucket) throws IOException, InterruptedException {
+        List<Pair> pairs = new ArrayList<>();
+        reader.forEach(bucket, _ -> {}, entry -> {
+            byte[] value = new byte[entry.valueBytes()];
+            entry.value().get(value);
+            pairs.add(new Pair(entry.key(), value));
+        });
+        return pairs;
+    }
+
+    /**
+     * Opens a file and verifies its SHA-256, if it has one. The file may be gzipped.
+     *
+     * @param path the file, or etcd's data directory
+     * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
+     */
+    public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
+        Path inDataDirectory = path.resolve("member/snap/db");
+        double[] decompressed = {0};
+        DatabaseFile file = DatabaseFile.open(Files.isRegularFile(inDataDirectory) ? inDataDirectory : path, share -> {
+            decompressed[0] = 0.75 * share;
+            progress.accept(decompressed[0]);
+        });
+        try {
+            if (file.hasHash()) {
+                file.verifyHash(share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+            }
+            return new SnapshotFile(file);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    public SnapshotInfo info() {
+        return info;
+    }
+
+    /**
+     * Whether the file has a SHA-256, which was then verified. A member's database has none; it may lack the last writes, and a
+     * copy that was made during writes may be inconsistent.
+     */
+    public boolean hasHash() {
+        return file.hasHash();
+    }
+
+    /** The size of the database, with its free pages. */
+    public long databaseBytes() {
+        return file.meta().databaseBytes();
+    }
+
+    /**
+     * Visits the retained changes in order. Those up to the compacted revision are the state at that revision: a key's first
+     * change may have any version or be a deletion, and an unfinished compaction leaves older changes too.
+     *
+     * @throws SnapshotException if the file is corrupt
+     */
+    public void forEachChange(DoubleConsumer progress, ChangeVisitor visitor) throws IOException, InterruptedException {
+        forEachRow(progress, (change, _) -> visitor.visit(change));
+    }
+
+    void forEachRow(DoubleConsumer progress, RowVisitor visitor) throws IOException, InterruptedException {
+        reader.forEach(keys, progress, entry -> {
+            ByteBuffer value = entry.value();
+            var location = new Location(entry.valueOffset(), entry.valueBytes(), crc(value));
+            Optional<Change> change = Buckets.change(entry.key(), value);
+            if (change.isPresent()) {
+                visitor.visit(change.get(), location);
+            }
+        });
+    }
+
+    /** Reads a row again. A running etcd reuses the pages of its database, which the CRC reveals. */
+    KeyValue read(Location location) throws IOException {
+        ByteBuffer value = file.read(location.offset(), location.bytes());
+        if (crc(value) != location.crc()) {
+            throw DatabaseFile.changed();
+        }
+        try {
+            return KeyValue.parseFrom(value);
+        } catch (InvalidProtocolBufferException _) {
+            throw DatabaseFile.changed();
+        }
+    }
+
+    private static int crc(ByteBuffer bytes) {
+        var crc = new CRC32C();
+        crc.update(bytes.duplicate());
+        return (int) crc.getValue();
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

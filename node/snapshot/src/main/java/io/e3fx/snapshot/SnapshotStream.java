@@ -1,0 +1,77 @@
+package io.e3fx.snapshot;
+
+import io.e3fx.snapshot.BoltWriter.Pair;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The bytes of a snapshot file that etcd can restore, encoded as they are read. Memory grows only by about 70 bytes for each
+ * page. Not thread-safe.
+ */
+public final class SnapshotStream extends InputStream {
+    private final BoltWriter pages;
+    private final long databaseBytes;
+    private final MessageDigest digest = DatabaseFile.sha256();
+    private ByteBuffer current;
+    private boolean isHashWritten;
+
+    /**
+     * Encodes everything once to count the pages, which the start of the file states.
+     *
+     * @param info if its revision is higher than that of the last change, it must be the compacted revision
+     * @param changes the retained history, ordered by revision and sub revision; iterated twice, with the same result
+     */
+    public SnapshotStream(SnapshotInfo info, Iterable<Change> changes) {
+        this(Buckets.encode(info, changes));
+    }
+
+    SnapshotStream(SortedMap<String, Iterable<Pair>> buckets) {
+        var counted = new BoltWriter(buckets);
+        while (counted.next().isPresent()) {
+            // Only the number of pages is needed.
+        }
+        BoltMeta meta = counted.meta(2);
+        pages = new BoltWriter(buckets);
+        databaseBytes = meta.databaseBytes();
+        current = ByteBuffer.allocate(2 * meta.pageBytes())
+                .put(meta.encode(0))
+                .put(counted.meta(1).encode(1))
+                .flip();
+        digest.update(current.array());
+    }
+
+    /** The length of the stream without the 32 bytes of the SHA-256 at its end. */
+    public long databaseBytes() {
+        return databaseBytes;
+    }
+
+    @Override
+    public int read() {
+        return fill() ? Byte.toUnsignedInt(current.get()) : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, into.length);
+        if (length > 0 && !fill()) {
+            return -1;
+        }
+        int count = Math.min(length, current.remaining());
+        current.get(into, offset, count);
+        return count;
+    }
+
+    private boolean fill() {
+        if (!current.hasRemaining() && !isHashWritten) {
+            Optional<byte[]> page = pages.next();
+            page.ifPresent(digest::update);
+            isHashWritten = page.isEmpty();
+            current = ByteBuffer.wrap(page.orElseGet(digest::digest));
+        }
+        return current.hasRemaining();
+    }
+}

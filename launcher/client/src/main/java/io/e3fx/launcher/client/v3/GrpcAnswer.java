@@ -16,7 +16,7 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
-final class GrpcAnswer<A extends Message> implements AutoCloseable {
+final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
 
     static final String TOO_LARGE = "a response of more than ";
 
@@ -49,12 +49,8 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * Waits for the next message.
-     *
-     * @return absent at the end
-     */
-    Optional<A> next() throws IOException, GrpcException {
+    @Override
+    public Optional<A> next() throws IOException, GrpcException {
         if (fragments != null && fragments.hasNext()) {
             return Optional.of(rpc.parser().parseFrom(fragments.next()));
         }
@@ -106,13 +102,13 @@ final class GrpcAnswer<A extends Message> implements AutoCloseable {
         }
     }
 
-    /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
-    void send(Message message) {
+    @Override
+    public void send(Message message) {
         requests.write(GrpcTransport.framed(message), Callback.NOOP);
     }
 
-    /** Whether {@link #close} was called. */
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return isClosed;
     }
 

@@ -42,7 +42,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Sends one call of gRPC to one endpoint, over connections that are kept. Thread-safe. */
-final class GrpcTransport implements AutoCloseable {
+final class GrpcTransport implements V3Transport {
 
     private static final String CONTENT_TYPE = "application/grpc";
     private static final int PREFIX_BYTES = 5;
@@ -100,8 +100,8 @@ final class GrpcTransport implements AutoCloseable {
         this.http = origin.http;
     }
 
-    /** The same connections for calls that take long and have one question each. */
-    GrpcTransport patient() {
+    @Override
+    public GrpcTransport patient() {
         return new GrpcTransport(
                 this,
                 new ClientLimits(
@@ -113,8 +113,8 @@ final class GrpcTransport implements AutoCloseable {
                         limits.maxTargetBytes()));
     }
 
-    /** The same connections for unary calls with a lower limit on the size of a response. */
-    GrpcTransport withMaxReplyBytes(long maxBytes) {
+    @Override
+    public GrpcTransport withMaxReplyBytes(long maxBytes) {
         return new GrpcTransport(
                 this,
                 new ClientLimits(
@@ -126,8 +126,8 @@ final class GrpcTransport implements AutoCloseable {
                         limits.maxTargetBytes()));
     }
 
-    /** Calls a method that answers with one message. */
-    <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
+    @Override
+    public <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), token, limits.idleTimeout())) {
             A message = answer.next().orElseThrow(() -> new EOFException("the response has no message"));
@@ -138,8 +138,8 @@ final class GrpcTransport implements AutoCloseable {
         }
     }
 
-    /** Opens a call that answers with a stream of messages, until it is closed. */
-    <A extends Message> GrpcAnswer<A> open(
+    @Override
+    public <A extends Message> GrpcAnswer<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> questions, Optional<String> token)
             throws IOException, InterruptedException {
         return open(endpoint, rpc, questions, token, streamIdleTimeout);

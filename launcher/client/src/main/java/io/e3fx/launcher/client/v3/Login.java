@@ -14,13 +14,13 @@ final class Login {
     private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final Optional<Credentials> user;
-    private final GrpcTransport transport;
+    private final V3Transport transport;
     private Optional<String> token = Optional.empty();
     private boolean isNeeded = true;
     private Optional<GrpcException> rejection = Optional.empty();
     private long nextRenewalNanos = System.nanoTime();
 
-    Login(Optional<Credentials> user, GrpcTransport transport) {
+    Login(Optional<Credentials> user, V3Transport transport) {
         this.user = user;
         this.transport = transport;
     }

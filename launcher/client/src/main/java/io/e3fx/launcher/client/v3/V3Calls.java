@@ -31,7 +31,7 @@ public final class V3Calls {
     /** Part of the error with which a learner rejects most requests. */
     static final String LEARNER = "rpc not supported for learner";
 
-    private final GrpcTransport transport;
+    private final V3Transport transport;
     private final ClientOptions options;
     private final EndpointRotation rotation;
     private final Login login;
@@ -42,14 +42,14 @@ public final class V3Calls {
         this(endpoints, options, new GrpcTransport(options));
     }
 
-    private V3Calls(List<Endpoint> endpoints, ClientOptions options, GrpcTransport transport) {
+    V3Calls(List<Endpoint> endpoints, ClientOptions options, V3Transport transport) {
         this(endpoints, options, transport, new Login(options.credentials(), transport), new ReadableKeys());
     }
 
     private V3Calls(
             List<Endpoint> endpoints,
             ClientOptions options,
-            GrpcTransport transport,
+            V3Transport transport,
             Login login,
             ReadableKeys readableKeys) {
         this.transport = transport;
@@ -60,7 +60,7 @@ public final class V3Calls {
         this.pinnedRevision = 0;
     }
 
-    private V3Calls(V3Calls origin, GrpcTransport transport, long pinnedRevision) {
+    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision) {
         this.transport = transport;
         this.options = origin.options;
         this.rotation = origin.rotation;
@@ -138,7 +138,7 @@ public final class V3Calls {
         return rotation.ask(
                 rpc.isRead(),
                 endpoint -> asUser(endpoint, rpc, token -> {
-                    GrpcAnswer<A> answer = transport.open(endpoint, rpc, questions, token);
+                    V3Transport.Responses<A> answer = transport.open(endpoint, rpc, questions, token);
                     A first = answer.next().orElseThrow(() -> new IOException("the response is empty"));
                     return new Opened<>(answer, reply(endpoint, rpc, first));
                 }));
@@ -156,7 +156,7 @@ public final class V3Calls {
     }
 
     /** A stream, and its first message. */
-    record Opened<A extends Message>(GrpcAnswer<A> answer, Reply<A> first) {}
+    record Opened<A extends Message>(V3Transport.Responses<A> answer, Reply<A> first) {}
 
     private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message question)
             throws IOException, EtcdException, InterruptedException {

@@ -39,6 +39,7 @@ import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.snapshot.SnapshotIndex;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,6 +58,9 @@ import java.util.function.Consumer;
  */
 public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing {
 
+    /** The endpoint of every snapshot. The name cannot be resolved (RFC 2606). */
+    public static final Endpoint SNAPSHOT = Endpoint.parse("http://snapshot.invalid");
+
     private final V3Calls calls;
     private final boolean ownsCalls;
 
@@ -65,7 +69,24 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     /** A client with these options. */
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
-        this.calls = new V3Calls(endpoints, options);
+        this(new V3Calls(endpoints, options));
+    }
+
+    /**
+     * A read-only client of a snapshot, which opens no connection; its one endpoint is {@link #SNAPSHOT}. The caller closes the
+     * snapshot's file after the client.
+     *
+     * @param options without credentials and without a cluster identity
+     */
+    public V3Client(SnapshotIndex snapshot, ClientOptions options) {
+        this(new V3Calls(
+                List.of(SNAPSHOT),
+                options,
+                new SnapshotTransport(snapshot, options.limits().maxReplyBytes())));
+    }
+
+    private V3Client(V3Calls calls) {
+        this.calls = calls;
         this.directories = ConcurrentHashMap.newKeySet();
         this.ownsCalls = true;
     }

@@ -118,7 +118,7 @@ final class V3Maintenance implements Maintenance {
     public void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException {
         V3Calls.Opened<SnapshotResponse> opened =
                 calls.patient(member).open(V3Method.SNAPSHOT, List.of(SnapshotRequest.getDefaultInstance()));
-        try (GrpcAnswer<SnapshotResponse> answer = opened.answer()) {
+        try (V3Transport.Responses<SnapshotResponse> answer = opened.answer()) {
             Optional<SnapshotResponse> part = Optional.of(opened.first().value());
             while (part.isPresent()
                     && parts.take(part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
@@ -127,7 +127,7 @@ final class V3Maintenance implements Maintenance {
         }
     }
 
-    private static Optional<SnapshotResponse> next(GrpcAnswer<SnapshotResponse> answer, Endpoint member)
+    private static Optional<SnapshotResponse> next(V3Transport.Responses<SnapshotResponse> answer, Endpoint member)
             throws EtcdException, InterruptedException {
         try {
             return answer.next();

@@ -1,0 +1,46 @@
+package io.e3fx.launcher.client.v3;
+
+import com.google.protobuf.Message;
+import io.e3fx.launcher.client.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Where calls of the v3 API go: to a member, or to a snapshot file. Thread-safe. */
+interface V3Transport extends AutoCloseable {
+
+    /** The responses of a call. */
+    interface Responses<A extends Message> extends AutoCloseable {
+        /** Waits for the next message, on one thread at a time; absent at the end. */
+        Optional<A> next() throws IOException, GrpcException;
+
+        /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
+        void send(Message message);
+
+        /** Whether {@link #close} was called. */
+        boolean isClosed();
+
+        /** Ends the call, from any thread. */
+        @Override
+        void close();
+    }
+
+    /** Calls a unary method. */
+    <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+            throws IOException, GrpcException, InterruptedException;
+
+    /** Opens a streaming call. */
+    <A extends Message> Responses<A> open(
+            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
+            throws IOException, InterruptedException;
+
+    /** The same for calls that take long and have one request each. */
+    V3Transport patient();
+
+    /** The same for unary calls with a lower limit on the size of a response. */
+    V3Transport withMaxReplyBytes(long maxBytes);
+
+    /** Ends all calls. */
+    @Override
+    void close();
+}

@@ -40,10 +40,10 @@ class OurV3ScenariosIT extends V3Scenarios {
     }
 
     @Test
-    void aMemberWithoutADatabaseFileSaysWhatSavesItsKeys() {
+    void aMemberSavesASnapshot() {
         Path file = home.resolve("snapshot.db");
-        saveSnapshot(file, "e3fx save FILE");
-        assertThat(file).doesNotExist();
+        saveSnapshot(file, "Saved: ");
+        assertThat(file).isNotEmptyFile();
     }
 
     @Test

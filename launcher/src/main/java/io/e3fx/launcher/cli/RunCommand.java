@@ -75,7 +75,10 @@ final class RunCommand implements Callable<Integer> {
             description = "Number of members: 1, 3, 5 or 7 (default: 3).")
     private int members = 3;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Restore the cluster from a file written by 'save'.")
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Restore the cluster from an etcd snapshot or a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
     @Mixin
@@ -96,9 +99,7 @@ final class RunCommand implements Callable<Integer> {
         ClusterSpec wanted = clusterSpec();
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
-            if (wanted.from().isPresent()) {
-                wanted.from().get().check();
-            }
+            wanted.checkSnapshot();
             ClusterLayout layout = cluster.start(wanted, NodeRuntime.find());
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {

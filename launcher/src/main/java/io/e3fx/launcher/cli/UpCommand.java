@@ -104,7 +104,8 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Bootstrap a new cluster from a file written by 'save'.")
+            description =
+                    "Bootstrap a new cluster from an etcd snapshot, an etcd data directory or a file written by 'save'.")
     private Optional<Path> from = Optional.empty();
 
     @Mixin
@@ -135,7 +136,8 @@ final class UpCommand implements Callable<Integer> {
         UpShutdown ending = new UpShutdown(report);
         try {
             if (from.isPresent()) {
-                checkFile(from.get(), known); // Before anything is deleted.
+                wished.checkSnapshot();
+                checkPlace(from.get(), known);
             }
             if (fresh && known.exists()) {
                 yes.confirmWipe(place, known);
@@ -158,8 +160,7 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private static void checkFile(Path file, KnownCluster known) throws ClusterException, CommandFailure, IOException {
-        new SavedCluster(file).check();
+    private static void checkPlace(Path file, KnownCluster known) throws CommandFailure, IOException {
         if (known.exists() && file.toRealPath().startsWith(known.folder().toRealPath())) {
             throw new CommandFailure(
                     ExitCode.FAILED, file + " is inside this cluster's directory: move it elsewhere first");
@@ -179,6 +180,9 @@ final class UpCommand implements Callable<Integer> {
     private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown ending)
             throws ClusterException, InterruptedException {
         report.founded(opened.layout());
+        if (from.isPresent() && memory.value().isEmpty()) {
+            opened.layout().settings().memory().ifPresent(report::memoryChosen);
+        }
         opened.start();
         opened.awaitReady(PATIENCE);
         if (detach) {

@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterListener;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.MemberMemory;
 import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Quorum;
 import io.e3fx.launcher.cluster.StorageStatus;
@@ -78,6 +79,12 @@ final class UpReport implements ClusterListener {
         isFounded = true;
         redraw();
         early.forEach(this::tell);
+    }
+
+    /** Reports the memory that was chosen for a snapshot. */
+    synchronized void memoryChosen(MemberMemory size) {
+        console.out()
+                .println("Each member may use " + size + " of memory, to hold the snapshot; --memory changes that.");
     }
 
     @Override

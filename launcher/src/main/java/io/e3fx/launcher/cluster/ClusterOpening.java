@@ -119,6 +119,10 @@ record ClusterOpening(
                 .map(ClusterRecord::settings)
                 .orElse(ClusterSettings.NONE)
                 .changedBy(wish);
+        if (wish.from().isPresent()) {
+            settings = settings.withMemory(
+                    wish.from().get().check(settings.memory(), wanted.members().size()));
+        }
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             PortPlan plan = PortPlan.founding(wanted.ports(), OtherClusterPorts.of(folder), PortProbe.ofLoopback());

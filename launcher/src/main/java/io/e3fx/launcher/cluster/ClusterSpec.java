@@ -73,6 +73,17 @@ public record ClusterSpec(
         return new ClusterSpec(members, basePort, hostWhitelist, size, from);
     }
 
+    /**
+     * Checks the file that the cluster is to start from, if there is one, before anything is created or deleted.
+     *
+     * @throws ClusterException with a line for the user
+     */
+    public void checkSnapshot() throws ClusterException, InterruptedException {
+        if (from.isPresent()) {
+            var _ = from.get().check(memory, members.orElse(USUAL_SIZE));
+        }
+    }
+
     private static int mostBasePort(int members) {
         return MAX_PORT - (members - 1) * STEP - 1;
     }

@@ -147,7 +147,9 @@ public final class KnownCluster {
      * @throws ClusterException with a line for the user: no member has all that was committed, or the file cannot be written
      */
     public void save(Path target) throws ClusterException, InterruptedException {
-        snapshot().copyTo(target);
+        SavedCluster saved = snapshot();
+        saved.checkSaveFile();
+        saved.copyTo(target);
     }
 
     private SavedCluster snapshot() throws ClusterException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,41 @@ public record MemberMemory(long mebibytes) {
         }
         return new MemberMemory(
                 Math.round(Double.parseDouble(size.group(1)) * (size.group(2).equals("g") ? GIB : 1)));
+    }
+
+    /**
+     * The memory with which members hold a snapshot's data and can grow by a quarter.
+     *
+     * @param requested what the user chose; it must hold the data, but need not leave that much space
+     * @return absent if the default suffices
+     * @throws ClusterException if the data does not fit into the requested memory or the machine's
+     */
+    static Optional<MemberMemory> toHold(
+            long dataBytes, Optional<MemberMemory> requested, int members, long machineBytes) throws ClusterException {
+        long data = Math.ceilDiv(dataBytes, 1L << 20);
+        long machine = machineBytes >> 20;
+        long wanted = Math.ceilDiv(heapFor(data * 5 / 4), 256) * 256;
+        String size = "the snapshot's keys and history need " + data + " MiB in each member";
+        if (requested.isPresent()) {
+            if (requested.get().mebibytes < heapFor(data)) {
+                throw new ClusterException(size + ", too much for --memory " + requested.get() + ": use --memory "
+                        + new MemberMemory(wanted) + " or more");
+            }
+            return requested;
+        }
+        // A member's process takes about one and a half times its data.
+        if (members * data * 3 / 2 > machine * 3 / 4) {
+            throw new ClusterException(size + ", too much for " + members + (members == 1 ? " member" : " members")
+                    + " on this machine (" + machine + " MiB): " + (members == 1 ? "" : "use --members 1, or ")
+                    + "open the file in the app, which reads values from disk");
+        }
+        return wanted <= Math.min(2 * GIB, machine / 4) ? Optional.empty() : Optional.of(new MemberMemory(wanted));
+    }
+
+    /** The heap whose v3 quota is this size: 3/4 of the space for keys, which is 1/4 of the first 384 MiB and 2/5 of the rest. */
+    private static long heapFor(long dataMebibytes) {
+        long keys = Math.ceilDiv(dataMebibytes * 4, 3);
+        return Math.max(MIN_MEBIBYTES, keys <= 96 ? keys * 4 : 384 + Math.ceilDiv((keys - 96) * 5, 2));
     }
 
     /** The size as {@link #parse} and the JVM's {@code -Xmx} take it. */

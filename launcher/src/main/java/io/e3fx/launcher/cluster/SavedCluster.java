@@ -2,20 +2,25 @@ package io.e3fx.launcher.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
- * A file with all that a cluster held, but for its members: a snapshot of one of them. It begins with a word and the number
- * of its form, and ends with a SHA-256 of all before; only members read the rest. Immutable.
+ * A file that a new cluster can start from: a snapshot or database of etcd, or a file of {@code e3fx save}. The latter has a word
+ * and its format number first and a SHA-256 last; only members read the rest. Immutable.
  *
- * @param file where it is
+ * @param file the file, or etcd's data directory
  */
 public record SavedCluster(Path file) {
 
@@ -24,18 +29,45 @@ public record SavedCluster(Path file) {
     /** The newest that members of this version read. */
     private static final int NEWEST_FORM = 3;
 
+    /** What a member counts for each version beside its key and value, with a lease. */
+    private static final int VERSION_BYTES = 184;
+
     private static final int DIGEST_BYTES = 32;
     private static final int PIECE_BYTES = 1 << 16;
 
     /**
-     * Checks that a cluster can be founded from the file.
+     * Reads the whole file to check it, and chooses the memory of the members.
      *
-     * @throws ClusterException with a line for the user
+     * @param requested what the user chose
+     * @return absent if the default suffices
+     * @throws ClusterException with a line for the user: the file is unusable, or its data does not fit
      */
-    public void check() throws ClusterException {
-        if (!Files.isRegularFile(file)) {
+    public Optional<MemberMemory> check(Optional<MemberMemory> requested, int members)
+            throws ClusterException, InterruptedException {
+        if (!Files.exists(file)) {
             throw new ClusterException("no such file: " + file);
         }
+        long[] bytes = {0};
+        try (SnapshotFile snapshot = SnapshotFile.open(file, _ -> {})) {
+            snapshot.forEachChange(
+                    _ -> {},
+                    change -> bytes[0] += (long) VERSION_BYTES
+                            + change.kv().getKey().size()
+                            + change.kv().getValue().size());
+        } catch (SnapshotException e) {
+            if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {
+                throw new ClusterException(file + ": " + e.getMessage(), e);
+            }
+            checkSaveFile();
+            return requested;
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
+        }
+        var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        return MemberMemory.toHold(bytes[0], requested, members, machine.getTotalMemorySize());
+    }
+
+    void checkSaveFile() throws ClusterException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] head = in.readNBytes(WORD.length + 1);
             if (head.length <= WORD.length || !Arrays.equals(WORD, Arrays.copyOf(head, WORD.length))) {
@@ -66,12 +98,11 @@ public record SavedCluster(Path file) {
      * Copies the file for the user alone, since it holds hashes of passwords. The copy is complete or not there.
      *
      * @param target replaced
-     * @throws ClusterException with a line for the user: also when no cluster can be founded from the file
+     * @throws ClusterException with a line for the user
      */
     void copyTo(Path target) throws ClusterException {
-        check();
         try {
-            AtomicFile.writeSecret(target, out -> Files.copy(file, out));
+            AtomicFile.writeSecret(target, out -> Files.copy(SnapshotFile.locate(file), out));
         } catch (IOException e) {
             throw new ClusterException("cannot write " + target + ": " + ClusterOpening.reason(e), e);
         }

@@ -33,9 +33,9 @@ class SavedFileTest {
 
         assertRefused("no such file: " + file);
         Files.writeString(file, "");
-        assertRefused(file + " was not written by 'e3fx save'");
+        assertRefused(file + ": not an etcd snapshot: the file is empty");
         Files.writeString(file, "some other text, longer than a digest is, which is 32 bytes");
-        assertRefused(file + " was not written by 'e3fx save'");
+        assertRefused(file + ": not an etcd snapshot: it has no bbolt database header");
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
         assertRefused(file + " is corrupt");
         Files.write(file, Arrays.copyOf(whole, 12));

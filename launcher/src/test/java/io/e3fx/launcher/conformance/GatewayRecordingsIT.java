@@ -9,12 +9,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +35,6 @@ class GatewayRecordingsIT {
             "11-sequences",
             "90-auth");
 
-    /** The recordings that are not played, each with its reason. */
-    private static final Map<String, String> NOT_PLAYED =
-            Map.of("snapshot", "members have no bbolt file to send; 'e3fx save' replaces it");
-
     private static final double SLOW = 1.5;
 
     @TempDir
@@ -56,11 +50,6 @@ class GatewayRecordingsIT {
         return play(3, GatewayRecordingsIT::needsCluster);
     }
 
-    @Test
-    void everyRecordingThatIsNotPlayedExists() {
-        assertThat(recordings().map(GatewayRecordingsIT::name)).containsAll(NOT_PLAYED.keySet());
-    }
-
     private Stream<DynamicTest> play(int size, Predicate<JsonValue> selected) throws Exception {
         // etcd's default election timeout determines the minimum TTL (case lease-grant-short).
         // Case http-cors sends that origin.
@@ -69,7 +58,6 @@ class GatewayRecordingsIT {
         GatewayPlayer player = new GatewayPlayer(members.clientUrls(), SLOW);
         return recordings()
                 .filter(selected)
-                .filter(recording -> !NOT_PLAYED.containsKey(name(recording)))
                 .map(recording -> DynamicTest.dynamicTest(
                         name(recording),
                         () -> assertThat(player.play(recording))

@@ -75,9 +75,8 @@ public final class SnapshotFile implements Closeable {
      * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
      */
     public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
-        Path inDataDirectory = path.resolve("member/snap/db");
         double[] decompressed = {0};
-        DatabaseFile file = DatabaseFile.open(Files.isRegularFile(inDataDirectory) ? inDataDirectory : path, share -> {
+        DatabaseFile file = DatabaseFile.open(locate(path), share -> {
             decompressed[0] = 0.75 * share;
             progress.accept(decompressed[0]);
         });
@@ -90,6 +89,12 @@ public final class SnapshotFile implements Closeable {
             file.close();
             throw e;
         }
+    }
+
+    /** The database in etcd's data directory; any other path itself. */
+    public static Path locate(Path path) {
+        Path database = path.resolve("member/snap/db");
+        return Files.isRegularFile(database) ? database : path;
     }
 
     public SnapshotInfo info() {

@@ -1,23 +1,30 @@
 package io.e3fx.node.raft;
 
+import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.AppliedCodec;
 import io.e3fx.node.machine.CorruptDataException;
+import io.e3fx.node.machine.EtcdSnapshots;
+import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.RaftSettings.Entry;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * A snapshot of another cluster. A new cluster begins with its keys, users and roles; all founders take the same one.
+ * A file of {@code e3fx save} or {@code etcdctl snapshot save}. A new cluster begins with its keys, leases, users and roles; all
+ * initial members take the same one.
  *
  * @param file where it is
  */
@@ -38,14 +45,29 @@ public record InitialSnapshot(Path file) {
         if (settings.self().entry() != Entry.FOUNDED || !isEmpty) {
             return;
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            State saved = AppliedCodec.read(in, settings.heap()).state();
-            State founding = saved.refounded(settings.cluster().founders().membership());
-            var _ = snapshots.write(new Applied(founding, FIRST.getIndex(), FIRST.getTerm()));
+        try {
+            State first = read(settings.cluster().founders().membership(), settings.heap());
+            var _ = snapshots.write(new Applied(first, FIRST.getIndex(), FIRST.getTerm()));
         } catch (NoSuchFileException _) {
             throw new FileNotFoundException("--initial-snapshot " + file + " does not exist");
-        } catch (CorruptDataException e) {
+        } catch (CorruptDataException | SnapshotException e) {
             throw new IOException("--initial-snapshot " + file + " cannot be read as a snapshot: " + e.getMessage(), e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while reading --initial-snapshot " + file);
+        }
+    }
+
+    private State read(Membership members, Heap heap) throws IOException, InterruptedException {
+        try (SnapshotFile ofEtcd = SnapshotFile.open(file, _ -> {})) {
+            return EtcdSnapshots.read(ofEtcd, members, heap);
+        } catch (SnapshotException e) {
+            if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {
+                throw e;
+            }
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return AppliedCodec.read(in, heap).state().refounded(members);
         }
     }
 }

@@ -199,8 +199,8 @@ public final class DataFolder implements AutoCloseable {
         if (known.isEmpty()) {
             if (isOfEtcd(log, file.resolveSibling("snap"))) {
                 throw new IOException("data directory " + dataDir
-                        + " contains etcd's own files, which e3fx cannot read; start with an empty directory"
-                        + " and copy the keys from the running etcd");
+                        + " contains etcd's own files, which a member cannot use in place: start a copy with 'e3fx up NAME --from "
+                        + dataDir + "', or use an empty directory with --initial-snapshot");
             }
             if (LogOwner.holdsData(log)
                     || LogOwner.holdsData(file.resolveSibling("wal"))

@@ -27,7 +27,7 @@ public record KeyValue(
     }
 
     /** How much of a member's memory it takes at most. Versions of a key mostly share it, but each is counted with it. */
-    long bytes() {
+    public long bytes() {
         return OWN_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
     }
 

@@ -16,9 +16,14 @@ public record V3PasswordHash(String text) {
      * @throws IllegalArgumentException when this is no hash of bcrypt; the message does not repeat it
      */
     public V3PasswordHash {
-        if (!FORM.matcher(text).matches()) {
+        if (!isValid(text)) {
             throw new IllegalArgumentException("not a bcrypt hash");
         }
+    }
+
+    /** Whether this text has the form of a bcrypt hash. */
+    public static boolean isValid(String text) {
+        return FORM.matcher(text).matches();
     }
 
     /** Leaves the hash out, which no log may show. */

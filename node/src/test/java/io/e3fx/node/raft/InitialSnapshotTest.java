@@ -82,7 +82,7 @@ class InitialSnapshotTest {
             Files.delete(saved);
             assertRefused(cluster, "--initial-snapshot " + saved + " does not exist");
             Files.writeString(saved, "something else");
-            assertRefused(cluster, "not an e3fx snapshot");
+            assertRefused(cluster, "not an etcd snapshot");
             byte[] damaged = whole.clone();
             damaged[damaged.length - 40] ^= 1;
             Files.write(saved, damaged);

@@ -61,7 +61,8 @@ class DataFolderTest {
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> open(new Flags("a", "t", PAIR)))
-                .withMessageContaining(dataDir + " contains etcd's own files");
+                .withMessageContaining(dataDir + " contains etcd's own files")
+                .withMessageContaining("e3fx up NAME --from " + dataDir);
         assertThat(member(file)).exists();
     }
 

@@ -16,7 +16,6 @@ import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.UnexpectedReplyException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3ClientIT.Kind;
@@ -95,13 +94,6 @@ class MaintenanceIT {
                 V3Client client = client(own, ClientOptions.defaults().withWriting(() -> false))) {
             Endpoint member = V3ClientIT.endpoints(own).getFirst();
             Maintenance maintenance = client.maintenance();
-            if (kind == Kind.OURS) {
-                assertThatThrownBy(() -> maintenance.snapshot(member, (_, _) -> true))
-                        .isInstanceOfSatisfying(
-                                UnexpectedReplyException.class,
-                                none -> assertThat(none.httpStatus()).isEqualTo(501));
-                return;
-            }
             Path file = folder.resolve("snapshot.db");
             try (OutputStream out = Files.newOutputStream(file)) {
                 maintenance.snapshot(member, (part, _) -> {

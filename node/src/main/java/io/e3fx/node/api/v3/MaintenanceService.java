@@ -29,7 +29,6 @@ import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Refusal;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -42,10 +41,6 @@ final class MaintenanceService {
     private static final long EMPTY_STORE_BYTES = 1024;
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
-    private static final CallStatus NO_DATABASE_FILE = new CallStatus(
-            StatusCode.UNIMPLEMENTED,
-            "etcdserver: this member has no database file to send: use e3fx save to back up a"
-                    + " local cluster, or etcdctl make-mirror to copy the keys of any cluster");
     private static final CallStatus NOT_LEADER =
             new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: not leader");
     private static final CallStatus BAD_TRANSFEREE =
@@ -132,22 +127,10 @@ final class MaintenanceService {
     }
 
     private AnswerStream<SnapshotResponse> snapshot(Call call) {
-        AtomicReference<AnswerStream.Next<SnapshotResponse>> next =
-                new AtomicReference<>(new AnswerStream.Next.Nothing<>());
-        Responder<CallStatus> end = new Responder<>() {
-            @Override
-            public void send(CallStatus status) {
-                next.set(new AnswerStream.Next.End<>(status));
-                call.wakeUp();
-            }
-
-            @Override
-            public void refuse(CallStatus status) {
-                send(status);
-            }
-        };
-        asClusterRoot(call, end, () -> end.send(NO_DATABASE_FILE));
-        return next::get;
+        var sender = new SnapshotSender(call);
+        asClusterRoot(
+                call, sender, () -> sender.send(context.member().consensus().applied()));
+        return sender;
     }
 
     private void downgrade(Call call, DowngradeRequest request, Responder<DowngradeResponse> responder) {
@@ -250,7 +233,7 @@ final class MaintenanceService {
         });
     }
 
-    /** No release of etcd can read the data of this server, so there is none to go down to. */
+    /** No release of etcd can read the data directory of this server, so no version is a downgrade target. */
     private static CallStatus refusal(DowngradeRequest request) {
         if (request.getAction() == DowngradeRequest.DowngradeAction.CANCEL) {
             return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job");

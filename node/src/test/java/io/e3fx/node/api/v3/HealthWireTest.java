@@ -9,6 +9,7 @@ import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
+import java.security.MessageDigest;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +53,7 @@ class HealthWireTest {
     }
 
     @Test
-    void memberTellsItsStatusAndSendsNoSnapshot() throws Exception {
+    void memberReportsItsStatusAndSendsASnapshotWithItsHashLast() throws Exception {
         var status = server.ask(
                 "etcdserverpb.Maintenance/Status",
                 StatusRequest.getDefaultInstance(),
@@ -65,6 +66,13 @@ class HealthWireTest {
         snapshot.sentAll();
 
         assertThat(status.next().getDbSize()).isPositive();
-        assertThat(snapshot.end().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
+        var digest = MessageDigest.getInstance("SHA-256");
+        SnapshotResponse part;
+        do {
+            part = snapshot.next();
+            digest.update(part.getBlob().toByteArray());
+        } while (part.getRemainingBytes() > 0);
+        assertThat(snapshot.next().getBlob().toByteArray()).isEqualTo(digest.digest());
+        assertThat(snapshot.end().getCode()).isEqualTo(Status.Code.OK);
     }
 }

@@ -64,10 +64,7 @@ class LearnerRestrictionTest {
         assertThat(first("KV/Range", RANGE.toBuilder().setSerializable(true).build()))
                 .isInstanceOf(Next.Answer.class);
         assertThat(first("Maintenance/Snapshot", SnapshotRequest.getDefaultInstance()))
-                .isEqualTo(ServedMethods.first(
-                        method(new MaintenanceService(voter.context).methods(), "Maintenance/Snapshot"),
-                        SnapshotRequest.getDefaultInstance(),
-                        Optional.empty()));
+                .isInstanceOf(Next.Answer.class);
         assertThat(status().getIsLearner()).isTrue();
     }
 

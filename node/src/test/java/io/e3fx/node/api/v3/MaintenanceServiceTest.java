@@ -22,7 +22,6 @@ import io.e3fx.messages.MoveLeaderRequest;
 import io.e3fx.messages.MoveLeaderResponse;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.PutResponse;
-import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.node.api.http.CallStatus;
@@ -172,14 +171,6 @@ class MaintenanceServiceTest {
         assertThat(downgrade(DowngradeAction.ENABLE, "3.3")).isEqualTo(badVersion);
         assertThat(downgrade(DowngradeAction.VALIDATE, "3.5.0")).isEqualTo(badVersion);
         assertThat(downgrade(DowngradeAction.CANCEL, "")).isEqualTo("etcdserver: no inflight downgrade job");
-    }
-
-    @Test
-    void snapshotNamesWhatThereIsInstead() {
-        CallStatus refusal = methods.refusal(SERVICE + "Snapshot", SnapshotRequest.getDefaultInstance());
-
-        assertThat(refusal.code()).isEqualTo(StatusCode.UNIMPLEMENTED);
-        assertThat(refusal.message()).contains("e3fx save");
     }
 
     private boolean isSweepLeft() {

@@ -1,0 +1,105 @@
+package io.e3fx.node.api.v3;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.e3fx.messages.SnapshotResponse;
+import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.machine.Applied;
+import io.e3fx.node.machine.EtcdSnapshots;
+import io.e3fx.snapshot.SnapshotStream;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Streams one immutable state as an etcd snapshot, so writes continue meanwhile. The pool encodes each part when the client has
+ * taken the one before. As in etcd, the last response is the SHA-256.
+ */
+final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<Applied> {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
+    private static final int PART_BYTES = 32 << 10;
+
+    private final Call call;
+    private final AtomicReference<Next<SnapshotResponse>> ready = new AtomicReference<>(new Next.Nothing<>());
+
+    /** Soft, because it keeps an old state reachable for a client that does not read. */
+    private SoftReference<@Nullable SnapshotStream> stream = new SoftReference<>(null);
+
+    private long remainingBytes;
+
+    SnapshotSender(Call call) {
+        this.call = call;
+    }
+
+    @Override
+    public void send(Applied applied) {
+        encode(() -> {
+            SnapshotStream opened = EtcdSnapshots.write(applied);
+            stream = new SoftReference<>(opened);
+            remainingBytes = opened.databaseBytes();
+            LOG.info(
+                    "sending snapshot revision={} bytes={}",
+                    applied.state().v3().revision(),
+                    remainingBytes);
+            return part();
+        });
+    }
+
+    @Override
+    public void refuse(CallStatus status) {
+        offer(new Next.End<>(status));
+    }
+
+    @Override
+    public Next<SnapshotResponse> next() {
+        Next<SnapshotResponse> next = ready.getAndSet(new Next.Nothing<>());
+        if (next instanceof Next.Answer) {
+            encode(this::part);
+        }
+        return next;
+    }
+
+    private Next<SnapshotResponse> part() throws IOException {
+        SnapshotStream open = stream.get();
+        if (open == null) {
+            return new Next.End<>(
+                    new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: snapshot aborted to free memory"));
+        }
+        ByteString blob = UnsafeByteOperations.unsafeWrap(
+                open.readNBytes(remainingBytes > 0 ? (int) Math.min(PART_BYTES, remainingBytes) : PART_BYTES));
+        remainingBytes = Math.max(0, remainingBytes - blob.size());
+        return blob.isEmpty()
+                ? new Next.End<>(CallStatus.OK)
+                : new Next.Answer<>(SnapshotResponse.newBuilder()
+                        .setRemainingBytes(remainingBytes)
+                        .setBlob(blob)
+                        .build());
+    }
+
+    private interface Step {
+        Next<SnapshotResponse> run() throws IOException;
+    }
+
+    private void encode(Step step) {
+        call.pool().execute(() -> {
+            try {
+                offer(step.run());
+            } catch (IOException | RuntimeException e) {
+                LOG.error("cannot encode a snapshot", e);
+                refuse(new CallStatus(StatusCode.INTERNAL, "etcdserver: cannot encode the snapshot"));
+            }
+        });
+    }
+
+    private void offer(Next<SnapshotResponse> next) {
+        ready.set(next);
+        call.wakeUp();
+    }
+}

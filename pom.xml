@@ -42,6 +42,7 @@
     <jackson.version>3.2.4</jackson.version>
     <javakeyring.version>1.0.4</javakeyring.version>
     <javadiffutils.version>4.18</javadiffutils.version>
+    <fastcsv.version>4.2.0</fastcsv.version>
     <javafx.version>26.0.2</javafx.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetty.version>12.1.14</jetty.version>
@@ -113,6 +114,7 @@
       <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>${atlantafx.version}</version></dependency>
       <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId><version>${controlsfx.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${javadiffutils.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId><version>${javakeyring.version}</version></dependency>
       <dependency><groupId>com.github.weisj</groupId><artifactId>jsvg</artifactId><version>${jsvg.version}</version></dependency>
 

@@ -1,5 +1,9 @@
 package io.e3fx.app.exchange;
 
+import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
@@ -162,54 +166,56 @@ final class CsvFile {
     }
 
     private static List<Row> rows(String text, String separator) throws UnfitFileException {
-        List<Row> rows = new ArrayList<>();
-        List<String> cells = new ArrayList<>();
-        StringBuilder cell = new StringBuilder();
-        int line = 1;
-        int begun = 1;
-        int opened = 0;
-        boolean hasQuotes = false;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            line += c == '\n' ? 1 : 0;
-            if (opened > 0) {
-                if (c != '"') {
-                    cell.append(c);
-                } else if (i + 1 < text.length() && text.charAt(i + 1) == '"') {
-                    cell.append(c);
-                    i++;
-                } else {
-                    opened = 0;
-                }
-            } else if (c == '"' && cell.isEmpty()) {
-                opened = line;
-                hasQuotes = true;
-            } else if (c == separator.charAt(0)) {
-                cells.add(take(cell));
-                i += text.startsWith(separator, i) ? separator.length() - 1 : 0;
-            } else if (c == '\n' || c == '\r') {
-                cells.add(take(cell));
-                rows.add(new Row(begun, List.copyOf(cells), hasQuotes));
-                cells.clear();
-                hasQuotes = false;
-                i += c == '\r' && text.startsWith("\n", i + 1) ? 1 : 0;
-                line += c == '\r' ? 1 : 0;
-                begun = line;
-            } else {
-                cell.append(c);
-            }
+        RowHandler handler = new RowHandler(separator.length() > 1);
+        List<Row> rows;
+        try {
+            rows = CsvReader.builder()
+                    .fieldSeparator(separator.charAt(0))
+                    .trimWhitespacesAroundQuotes(handler.isSpaced)
+                    .allowExtraCharsAfterClosingQuote(!handler.isSpaced)
+                    .skipEmptyLines(false)
+                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .maxBufferSize(Integer.MAX_VALUE)
+                    .build(handler, text + "\n\n")
+                    .stream()
+                    .toList();
+        } catch (CsvParseException _) {
+            throw new UnfitFileException(Fault.UNCLOSED, handler.buildRecord().line());
         }
-        if (opened > 0) {
-            throw new UnfitFileException(Fault.UNCLOSED, opened);
+        // FastCSV accepts a quote that is never closed. Its cell then contains the empty line that was appended.
+        Row last = rows.getLast();
+        int open = last.cells().size() - 1;
+        if (!last.cell(open).isEmpty()) {
+            String before = String.join(",", last.cells().subList(0, open)) + ",";
+            throw new UnfitFileException(
+                    Fault.UNCLOSED, last.line() + (int) before.lines().count() - 1);
         }
-        cells.add(take(cell));
-        rows.add(new Row(begun, List.copyOf(cells), hasQuotes));
         return rows;
     }
 
-    private static String take(StringBuilder cell) {
-        String text = cell.toString();
-        cell.setLength(0);
-        return text;
+    private static final class RowHandler extends AbstractBaseCsvCallbackHandler<Row> {
+        private final boolean isSpaced;
+        private final List<String> cells = new ArrayList<>();
+        private boolean hasQuotes;
+
+        RowHandler(boolean isSpaced) {
+            this.isSpaced = isSpaced;
+        }
+
+        @Override
+        protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
+            String cell = new String(buffer, offset, length);
+            cells.add(isSpaced && index > 0 && !isQuoted && cell.startsWith(" ") ? cell.substring(1) : cell);
+            hasQuotes |= isQuoted;
+        }
+
+        @Override
+        protected Row buildRecord() {
+            Row row = new Row((int) getStartingLineNumber(), List.copyOf(cells), hasQuotes);
+            cells.clear();
+            hasQuotes = false;
+            return row;
+        }
     }
 }

@@ -320,6 +320,8 @@ class KeyFilesTest {
     @Test
     void csvErrorsCountTheLinesInsideQuotes() {
         assertRefused("t.csv", "key,value\r\na,\"1\r\n2\"\r\n\r\n,b\r\n", Fault.CELLS, 5);
+        assertRefused("t.csv", "key, value\r\na, \"1\r\n2\"\r\nb, \"c", Fault.UNCLOSED, 4);
+        assertRefused("t.csv", "key, value\na, 1\nb, \"c\"d\n", Fault.UNCLOSED, 3);
         assertRefused("t.csv", "key,value\n\"a\nb\",\"c\nd,e", Fault.UNCLOSED, 3);
         assertRefused("t.csv", "key,value\na,b\nc,\"", Fault.UNCLOSED, 3);
         assertRefused("t.csv", "key,value\na,\"b\"\"", Fault.UNCLOSED, 2);

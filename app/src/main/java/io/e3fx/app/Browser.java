@@ -23,6 +23,7 @@ public final class Browser extends Application {
     private final Optional<Path> home =
             Optional.ofNullable(System.getProperty(HOME_PROPERTY)).map(Path::of);
     private SettingsFile.Loaded loaded = new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
+    private Optional<Path> newerSettings = Optional.empty();
 
     /** Made by the toolkit. */
     public Browser() {}
@@ -31,6 +32,7 @@ public final class Browser extends Application {
     @Override
     public void init() {
         loaded = Wiring.settingsFile(home).load();
+        newerSettings = Wiring.settingsFile(home).newerFile();
     }
 
     @Override
@@ -46,6 +48,7 @@ public final class Browser extends Application {
         });
         wiring.window().show();
         loaded.damaged().ifPresent(wiring::tellDamagedSettings);
+        newerSettings.ifPresent(wiring::warnOfNewerSettings);
     }
 
     /** Sets the language of all texts, the toolkit's too; numbers and times stay as the system has them. */

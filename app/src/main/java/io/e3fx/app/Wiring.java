@@ -86,6 +86,11 @@ public final class Wiring {
         window.warn(Texts.load().get("settings.damaged", kept));
     }
 
+    /** Warns that changes are not saved, because this settings file has a newer format. */
+    void warnOfNewerSettings(Path file) {
+        window.warn(Texts.load().get("settings.newer", file));
+    }
+
     /**
      * Closes the window's connections; then, on another thread, stops the local clusters, unless they are to stay, and runs
      * the action.

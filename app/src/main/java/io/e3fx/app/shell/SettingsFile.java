@@ -54,7 +54,17 @@ public final class SettingsFile {
             Settings found = Files.exists(file) ? SettingsJson.parse(UserFiles.text(file)) : Settings.defaults();
             return new Loaded(found, Optional.empty());
         } catch (IOException | UnfitFileException | IllegalArgumentException _) {
-            return new Loaded(Settings.defaults(), Optional.of(keepDamaged()));
+            return new Loaded(
+                    Settings.defaults(), newerFile().isPresent() ? Optional.empty() : Optional.of(keepDamaged()));
+        }
+    }
+
+    /** The file, if it has a newer format. It is then read as far as possible, and never replaced or renamed. */
+    public synchronized Optional<Path> newerFile() {
+        try {
+            return SettingsJson.isNewer(UserFiles.text(file)) ? Optional.of(file) : Optional.empty();
+        } catch (IOException | UnfitFileException _) {
+            return Optional.empty();
         }
     }
 
@@ -74,6 +84,9 @@ public final class SettingsFile {
      * @throws IOException with the file's name if it can't be written
      */
     public synchronized void save(Settings settings) throws IOException {
+        if (newerFile().isPresent()) {
+            throw new IOException("settings not saved: " + file + " was written by a newer version of e3fx");
+        }
         Files.createDirectories(file.toAbsolutePath().getParent());
         try {
             AtomicFile.write(file, SettingsJson.render(settings));

@@ -26,6 +26,10 @@ final class SettingsJson {
 
     private SettingsJson() {}
 
+    static boolean isNewer(String text) throws IOException {
+        return number(JsonObject.parse(text), "version").orElse(0.0) > VERSION;
+    }
+
     static String render(Settings settings) {
         Settings.Dividers dividers = settings.dividers();
         KnownClusters clusters = settings.clusters();
@@ -61,17 +65,16 @@ final class SettingsJson {
                 .with("bookmarks", marks)
                 .with("connections", json(clusters.connections()))
                 .with("open", json(clusters.open()));
-        // A window that was never shown is nowhere.
-        Optional<Settings.Bounds> place = settings.bounds().filter(at -> Double.isFinite(at.x() + at.y()));
-        if (place.isPresent()) {
-            Settings.Bounds bounds = place.get();
-            json = json.with("x", bounds.x())
-                    .with("y", bounds.y())
-                    .with("width", bounds.width())
-                    .with("height", bounds.height())
-                    .with("maximized", bounds.isMaximized());
-        }
-        return json.toString();
+        // A window that was never shown has no position.
+        return settings.bounds()
+                .filter(at -> Double.isFinite(at.x() + at.y()))
+                .map(at -> json.with("x", at.x())
+                        .with("y", at.y())
+                        .with("width", at.width())
+                        .with("height", at.height())
+                        .with("maximized", at.isMaximized()))
+                .orElse(json)
+                .toString();
     }
 
     private static List<JsonObject> json(List<Connection> connections) {
@@ -79,19 +82,22 @@ final class SettingsJson {
     }
 
     private static JsonObject json(String clusterId, OpenTabs open) {
-        JsonObject json = JsonObject.EMPTY.with("cluster", clusterId).with("keys", keys(open.paths()));
-        return open.shown()
-                .map(shown -> json.with("shownKey", keys(List.of(shown)).getFirst()))
-                .orElse(json);
+        return JsonObject.EMPTY
+                .with("cluster", clusterId)
+                .with("keys", keys(open.paths()))
+                .with("shownKey", open.shown().map(SettingsJson::json))
+                .withoutNulls();
     }
 
     private static List<JsonObject> keys(List<Key> keys) {
-        return keys.stream()
-                .map(key -> JsonObject.EMPTY
-                        .with("key", key.bytes().toString())
-                        .with("separator", String.valueOf(key.separator()))
-                        .with("own", key.isOwn()))
-                .toList();
+        return keys.stream().map(SettingsJson::json).toList();
+    }
+
+    private static JsonObject json(Key key) {
+        return JsonObject.EMPTY
+                .with("key", key.bytes())
+                .with("separator", key.separator())
+                .with("own", key.isOwn());
     }
 
     /** The keys in the field of format 2, or in that of format 1. */

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
@@ -114,6 +115,27 @@ class SettingsFileTest {
         assertThat(kept).hasContent(left);
         file.save(Settings.defaults());
         assertThat(file.load().damaged()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"version\":3}", "{\"version\":3,\"appearance\":\"SEPIA\"}"})
+    void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
+        SettingsFile file = new SettingsFile(folder);
+        file.save(Settings.defaults());
+        assertThat(file.newerFile()).isEmpty();
+        Path path = Files.writeString(folder.resolve("settings.json"), text);
+        assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.empty()));
+        assertThat(file.newerFile()).contains(path);
+        assertThatThrownBy(() -> file.save(Settings.defaults()))
+                .hasMessageContaining(path + " was written by a newer version");
+        assertThat(path).hasContent(text);
+    }
+
+    @Test
+    void productionMarksInSettingsOfANewerFormatStillApply() throws IOException {
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":3,\"production\":[\"a\"]}");
+        assertThat(new SettingsFile(folder).load().settings().clusters().production())
+                .containsExactly("a");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.admin.AdminClient;
+import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
@@ -109,6 +110,9 @@ class ExperimentsIT {
                             PutRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8("k"))
                                     .build());
+        }
+        try (V2Client client = new V2Client(cluster.endpoints())) {
+            client.set("/k", "v");
         }
         List<String> before = contents();
         driver.robot().interact(() -> model.holdProperty().set(Duration.ofSeconds(1)));
@@ -234,7 +238,7 @@ class ExperimentsIT {
         }
     }
 
-    /** The keys, the v3 revision and the v2 index of each member. */
+    /** Each member's keys and v3 revision. The v2 store's index is omitted: it also counts changes of the members. */
     private static List<String> contents() throws Exception {
         List<String> contents = new ArrayList<>();
         for (Endpoint endpoint : cluster.endpoints()) {
@@ -247,7 +251,7 @@ class ExperimentsIT {
                                         .setKey(ByteString.copyFromUtf8("k"))
                                         .build());
                 contents.add(range.value().getKvsList() + " " + range.etcdIndex() + " "
-                        + v2.confirm().etcdIndex());
+                        + v2.get("/k", ReadOption.QUORUM).value());
             }
         }
         return contents;

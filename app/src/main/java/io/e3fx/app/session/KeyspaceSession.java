@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -94,6 +95,11 @@ public interface KeyspaceSession extends AutoCloseable {
 
     /** Requests written by hand. */
     default Optional<RawRequests> rawRequests() {
+        return Optional.empty();
+    }
+
+    /** The file that the keys are read from; absent for a cluster. Usable until the session is closed. */
+    default Optional<SnapshotIndex> snapshot() {
         return Optional.empty();
     }
 

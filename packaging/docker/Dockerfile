@@ -11,7 +11,7 @@ RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.
     && cp -a node/target/lib /opt/e3fx/lib/node \
     && cp -a launcher/target/lib /opt/e3fx/lib/launcher \
     && cp -a packaging/docker/bin /opt/e3fx/bin
-# Where the jars stay, with the runtime that runs them (docs/decisions/0004).
+# Where the jars stay, with the runtime that runs them (docs/decisions.md).
 RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long
 
 FROM debian:bookworm-slim

@@ -46,11 +46,15 @@ final class ClusterRecordCodec {
         };
     }
 
-    /** Reads what {@link #render} wrote; throws {@link IOException} or {@link IllegalArgumentException} for other texts. */
-    static ClusterRecord parse(String text) throws IOException {
+    /**
+     * Reads what {@link #render} wrote; throws {@link IOException} or {@link IllegalArgumentException} for other texts.
+     *
+     * @throws ClusterException if the format is newer
+     */
+    static ClusterRecord parse(String text) throws IOException, ClusterException {
         JsonObject json = JsonObject.parse(text);
-        if (json.get("format", Integer.class).orElse(FORMAT) != FORMAT) {
-            throw new IllegalArgumentException("written by a newer version");
+        if (json.get("format", Integer.class).orElse(FORMAT) > FORMAT) {
+            throw new ClusterException("this cluster was created by a newer version of e3fx: upgrade to use it");
         }
         return new ClusterRecord(
                 json.list("members", JsonObject.class).stream()

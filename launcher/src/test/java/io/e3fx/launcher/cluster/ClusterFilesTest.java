@@ -131,7 +131,7 @@ class ClusterFilesTest {
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 
-        assertThatThrownBy(files::record).isInstanceOf(ClusterException.class);
+        assertThatThrownBy(files::record).hasMessageContaining("newer version").hasMessageNotContaining("delete");
     }
 
     @Test

@@ -49,6 +49,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <jsvg.version>2.0.0</jsvg.version>
     <junit.version>5.14.1</junit.version>
+    <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>

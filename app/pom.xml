@@ -32,6 +32,18 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Input of the generator below. Not a dependency: its 13 MB stay off the class path. -->
+            <id>kubernetes-proto</id>
+            <phase>initialize</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.kubernetes</groupId><artifactId>client-java-proto</artifactId><version>${kubernetes-proto.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/generator-input</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id>
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal></goals>
@@ -50,6 +62,29 @@
               <includeScope>runtime</includeScope>
               <includeGroupIds>org.openjfx</includeGroupIds>
               <outputDirectory>${project.build.directory}/javafx</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>kubernetes-descriptors</id>
+            <phase>generate-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument><classpath/>
+                <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
+                <argument>${project.build.directory}/generator-input/client-java-proto-${kubernetes-proto.version}.jar</argument>
+                <argument>${project.build.outputDirectory}/io/e3fx/app/kubernetes/descriptors.pb</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -70,6 +70,11 @@
       <dependencies>
         <!-- With its libraries, so that the lists of what is inside have them. -->
         <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId></dependency>
+        <!-- Only for these lists: the app contains its descriptors. No jar is copied from this module's dependencies. -->
+        <dependency>
+          <groupId>io.kubernetes</groupId><artifactId>client-java-proto</artifactId><version>${kubernetes-proto.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

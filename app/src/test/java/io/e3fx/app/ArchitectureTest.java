@@ -31,20 +31,21 @@ class ArchitectureTest {
     /** What each package uses of the others; the root and the shell use all. */
     private static final String USES = """
             fx:
-            formats:
+            kubernetes:
+            formats: kubernetes
             files: formats
-            text: fx
+            text: fx kubernetes
             session:
             terminal: session
-            compare: fx text
-            value: formats fx text
+            compare: formats fx kubernetes text
+            value: formats fx kubernetes text
             keys: formats fx session
             editor: compare formats fx session terminal text value
             connect: files formats fx session
             page: editor formats fx keys session terminal value
             tabs: editor fx keys page session
             members: fx page session
-            health: fx keys members page session
+            health: formats fx keys members page session
             timeline: fx members page session
             experiments: fx page
             local: experiments fx members page session text value
@@ -109,7 +110,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule formatsArePure = noClasses()
             .that()
-            .resideInAPackage("..formats..")
+            .resideInAnyPackage("..formats..", "..kubernetes..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javafx..");

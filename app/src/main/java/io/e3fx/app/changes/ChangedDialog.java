@@ -1,12 +1,12 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.compare.ComparisonView;
-import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import javafx.scene.control.ButtonBar;
@@ -52,8 +52,8 @@ final class ChangedDialog extends RequestDialog {
         open.run();
     }
 
-    private static String value(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).map(ByteKind::readable).orElse("");
+    private static Bytes value(Optional<KeyNode> node) {
+        return node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
     }
 
     private static String side(Optional<KeyNode> node, Texts texts) {

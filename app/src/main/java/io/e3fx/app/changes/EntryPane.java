@@ -129,10 +129,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         Nodes.show(comparison, isCompared);
         Nodes.show(sides, !isCompared);
         if (isCompared) {
-            comparison.show(
-                    texts.get("changes.compare.title"),
-                    ByteKind.readable(before.whole),
-                    ByteKind.readable(after.whole));
+            comparison.show(texts.get("changes.compare.title"), before.whole, after.whole);
         }
     }
 

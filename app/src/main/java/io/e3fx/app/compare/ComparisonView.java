@@ -5,8 +5,11 @@ import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.kubernetes.Disclosure;
+import io.e3fx.app.text.DisclosureBoxes;
 import io.e3fx.app.text.TextBuffer;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Bytes;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -29,6 +32,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private final Label count = Nodes.label("", "footer-text");
     private final Button previous;
     private final Button next;
+    private final DisclosureBoxes boxes;
     private final HBox bar;
     private final DifferenceList list;
     private final EmptyState empty = new EmptyState();
@@ -39,6 +43,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     private List<Integer> changes = List.of();
     private boolean isFollowing;
+    private Bytes before = Bytes.EMPTY;
+    private Bytes after = Bytes.EMPTY;
 
     /**
      * A comparison of nothing.
@@ -57,11 +63,13 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         next.setId("next-change");
         title.setMinWidth(0);
         HBox.setHgrow(title, Priority.SOMETIMES);
+        boxes = new DisclosureBoxes(texts, disclosure -> model.compare(before, after, disclosure));
         bar = new HBox(title, count, Nodes.spacer(), previous, next);
         bar.getChildren().addAll(more);
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.getStyleClass().add("comparison-bar");
         setTop(bar);
+        setBottom(boxes);
         setCenter(new StackPane(list, empty));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.stateProperty().subscribe(this::show));
@@ -70,13 +78,19 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Shows what makes the one value the other.
+     * Shows the diff of two values, decoded for reading. Secrets are masked again when the values change.
      *
      * @param what says which two they are
      */
-    public void show(String what, String before, String after) {
+    public void show(String what, Bytes oldValue, Bytes newValue) {
         title.setText(what);
-        model.compare(before, after);
+        if (!oldValue.equals(before) || !newValue.equals(after)) {
+            before = oldValue;
+            after = newValue;
+            boxes.offerFor(List.of(before, after));
+            boxes.select(new Disclosure(boxes.selected().managedFields(), false));
+        }
+        model.compare(before, after, boxes.selected());
     }
 
     /** The lines that are shown, as one text: what is chosen in it is brought into sight, and chosen. */
@@ -166,7 +180,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
             return;
         }
         int place = 0;
-        for (int before = 0; before < row; before++) {
+        for (int line = 0; line < row; line++) {
             place = lines.text().indexOf('\n', place) + 1;
         }
         lines.select(place, place);

@@ -1,6 +1,9 @@
 package io.e3fx.app.compare;
 
+import io.e3fx.app.formats.DiffTexts;
 import io.e3fx.app.fx.Background;
+import io.e3fx.app.kubernetes.Disclosure;
+import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -18,7 +21,18 @@ public final class ComparisonViewModel {
         record Ready(Difference difference) implements State {}
     }
 
-    private record Question(String before, String after) {}
+    private sealed interface Question {
+        DiffTexts texts();
+    }
+
+    private record OfTexts(DiffTexts texts) implements Question {}
+
+    private record OfValues(Bytes before, Bytes after, Disclosure disclosure) implements Question {
+        @Override
+        public DiffTexts texts() {
+            return DiffTexts.of(before, after, disclosure);
+        }
+    }
 
     private final Background background;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
@@ -37,7 +51,15 @@ public final class ComparisonViewModel {
 
     /** Compares these; what was asked before is given up. */
     public void compare(String before, String after) {
-        Question question = new Question(before, after);
+        compare(new OfTexts(new DiffTexts(before, after)));
+    }
+
+    /** Decodes and compares two values; what was asked before is given up. */
+    void compare(Bytes before, Bytes after, Disclosure disclosure) {
+        compare(new OfValues(before, after, disclosure));
+    }
+
+    private void compare(Question question) {
         if (asked.filter(question::equals).isPresent()) {
             return;
         }
@@ -45,7 +67,11 @@ public final class ComparisonViewModel {
         underWay.unsubscribe();
         state.set(new State.Working());
         underWay = background.runInterruptibly(
-                () -> Difference.between(before, after), found -> state.set(new State.Ready(found)));
+                () -> {
+                    DiffTexts texts = question.texts();
+                    return Difference.between(texts.before(), texts.after());
+                },
+                found -> state.set(new State.Ready(found)));
     }
 
     /** Gives up what is under way, and forgets the values. */

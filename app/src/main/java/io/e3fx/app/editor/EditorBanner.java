@@ -3,6 +3,7 @@ package io.e3fx.app.editor;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.editor.EditState.Note;
 import io.e3fx.app.editor.EditState.Theirs;
+import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.formats.ValueWarning;
@@ -190,7 +191,8 @@ final class EditorBanner {
 
     /** As much of a value as has room in a sentence, on one line. */
     private static String brief(KeyNode node) {
-        String value = node.value().orElse(Bytes.EMPTY).text();
+        Bytes bytes = node.value().orElse(Bytes.EMPTY);
+        String value = ByteKind.summary(bytes).orElseGet(bytes::text);
         String line = cut(value, LOOKED_AT).strip().replaceAll("\\s+", " ");
         String brief = cut(line, BRIEF);
         return brief.length() == line.length() && value.length() <= LOOKED_AT ? brief : brief + "\u2026";

@@ -5,7 +5,6 @@ import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.compare.MergeView;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditorPages.Page;
-import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
@@ -178,7 +177,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     private void show(EditState state, KeyNode base, Page page) {
         Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
-        value.show(base.key(), text);
+        value.show(base.key(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
         setCenter(
@@ -193,8 +192,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private Node compared(KeyNode base, Bytes text) {
         comparison.show(
                 texts.get("compare.draft", Texts.number(base.modRevision())),
-                ByteKind.readable(base.value().orElse(Bytes.EMPTY)),
-                ByteKind.readable(text));
+                base.value().orElse(Bytes.EMPTY),
+                text);
         return comparison;
     }
 
@@ -204,8 +203,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                     texts.get(
                             own.way(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
                             Texts.number(theirs.modRevision())),
-                    ByteKind.readable(text),
-                    ByteKind.readable(theirs.value().orElse(Bytes.EMPTY)));
+                    text,
+                    theirs.value().orElse(Bytes.EMPTY));
             return comparison;
         }
         return compared(base, text);

@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
@@ -105,8 +106,9 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     }
 
     private String preview(Bytes value) {
-        if (value.size() == 0 || !value.isText()) {
-            return texts.get("details.bytes", Texts.number(value.size()));
+        Optional<String> summary = ByteKind.summary(value);
+        if (summary.isPresent() || value.size() == 0 || !value.isText()) {
+            return summary.map(kind -> kind + ", ").orElse("") + texts.get("details.bytes", Texts.number(value.size()));
         }
         String text = value.text();
         return text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).replaceAll("\\s+", " ");

@@ -2,7 +2,6 @@ package io.e3fx.app.events;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.compare.ComparisonView;
-import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
@@ -279,8 +278,8 @@ public final class EventsView extends BorderPane implements AutoCloseable {
                     texts.get(
                             "events.compare",
                             Texts.number(event.orElseThrow().node().modRevision())),
-                    before.map(ByteKind::readable).orElse(""),
-                    after.map(ByteKind::readable).orElse(""));
+                    before.orElse(Bytes.EMPTY),
+                    after.orElse(Bytes.EMPTY));
         }
     }
 

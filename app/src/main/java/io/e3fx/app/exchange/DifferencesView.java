@@ -113,8 +113,10 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     private String glance(Optional<KeyNode> node) {
         return node.map(there -> {
-                    String value = ByteKind.of(there.value().orElse(Bytes.EMPTY)) == ByteKind.TEXT
-                            ? TreeEntry.of(there).glance()
+                    Bytes bytes = there.value().orElse(Bytes.EMPTY);
+                    String value = ByteKind.of(bytes) == ByteKind.TEXT
+                                    || ByteKind.summary(bytes).isPresent()
+                            ? TreeEntry.glance(bytes)
                             : texts.get("differences.bytes");
                     return there.ttl()
                             .map(ttl -> value + " (" + Durations.text(ttl) + ")")
@@ -176,11 +178,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Optional<KeyDifference> difference = chosen().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
-                texts.get("differences.compare", row.key().toString()), readable(row.here()), readable(row.wanted())));
+                texts.get("differences.compare", row.key().toString()), value(row.here()), value(row.wanted())));
     }
 
-    private static String readable(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).map(ByteKind::readable).orElse("");
+    private static Bytes value(Optional<KeyNode> node) {
+        return node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
     }
 
     /** How both sides stand, and whether that shall have an end. */

@@ -1,37 +1,81 @@
 package io.e3fx.app.formats;
 
+import io.e3fx.app.kubernetes.Disclosure;
+import io.e3fx.app.kubernetes.EncryptedValue;
+import io.e3fx.app.kubernetes.KubernetesObject;
+import io.e3fx.app.kubernetes.Protobuf;
 import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 
 /** What the bytes of a value are. */
 public enum ByteKind {
     TEXT,
-    /** Packed by gzip. */
+    /** Compressed with gzip. */
     GZIP,
-    /** An object of Kubernetes in its protobuf form. */
+    /** A Kubernetes object in its protobuf form. */
     KUBERNETES,
+    /** A Kubernetes object in JSON, such as a custom resource. */
+    KUBERNETES_JSON,
+    /** Encrypted at rest by Kubernetes. */
+    ENCRYPTED,
+    /** A protobuf message with an unknown schema. */
+    PROTOBUF,
     OTHER;
 
     private static final Bytes GZIP_START = Bytes.of(new byte[] {0x1f, (byte) 0x8b});
 
     /** What the value is. */
     public static ByteKind of(Bytes value) {
-        if (value.startsWith(KubernetesObject.START)) {
+        if (KubernetesObject.isProtobuf(value)) {
             return KUBERNETES;
         }
         if (value.startsWith(GZIP_START)) {
             return GZIP;
         }
+        if (EncryptedValue.of(value).isPresent()) {
+            return ENCRYPTED;
+        }
+        if (KubernetesObject.of(value).isPresent()) {
+            return KUBERNETES_JSON;
+        }
+        if (Protobuf.isMessage(value)) {
+            return PROTOBUF;
+        }
         return value.isText() ? TEXT : OTHER;
     }
 
-    /** The value as people read it: a text as it is, what is packed unpacked, and any other bytes as {@link HexDump}. */
+    /** Whether the value is edited as text. */
+    public boolean isText() {
+        return this == TEXT || this == KUBERNETES_JSON;
+    }
+
+    /** Whether the value is a Kubernetes object in either form. */
+    public boolean isObject() {
+        return this == KUBERNETES || this == KUBERNETES_JSON;
+    }
+
+    /** What a preview shows instead of the content: the kind of a Kubernetes object, or the header of an encrypted value. */
+    public static Optional<String> summary(Bytes value) {
+        return KubernetesObject.of(value)
+                .map(KubernetesObject::summary)
+                .or(() -> EncryptedValue.of(value).map(EncryptedValue::label));
+    }
+
+    /** As {@link #readable(Bytes, long)}, for a value whose revision is not known. */
     public static String readable(Bytes value) {
+        return readable(value, 0);
+    }
+
+    /** The value for reading: text as it is, known encodings decoded with Secret data masked, anything else as {@link HexDump}. */
+    public static String readable(Bytes value, long modRevision) {
         Optional<String> text = switch (of(value)) {
             case TEXT -> Optional.of(value.text());
             case GZIP ->
-                Gzip.unpacked(value).filter(packed -> of(packed) == TEXT).map(Bytes::text);
-            case KUBERNETES -> KubernetesObject.text(value);
+                Gzip.unpacked(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
+            case KUBERNETES, KUBERNETES_JSON ->
+                KubernetesObject.of(value).flatMap(object -> object.yaml(modRevision, Disclosure.NONE));
+            case ENCRYPTED -> summary(value).map(label -> label + "\n" + HexDump.of(value.toArray()));
+            case PROTOBUF -> Protobuf.yaml(value);
             case OTHER -> Optional.empty();
         };
         return text.orElseGet(() -> HexDump.of(value.toArray()));

@@ -1,5 +1,6 @@
 package io.e3fx.app.health;
 
+import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.health.KeyComparison.Column;
@@ -80,7 +81,7 @@ final class ReplicaCard extends VBox {
         remark.setText(remark(read));
         Nodes.show(remark, !remark.getText().isEmpty());
         Nodes.show(value, bytes.isPresent());
-        String text = bytes.map(ReplicaCard::preview).orElse("");
+        String text = bytes.map(ReplicaCard::decoded).map(ReplicaCard::preview).orElse("");
         if (!text.equals(value.getText())) {
             value.setText(text);
         }
@@ -99,8 +100,13 @@ final class ReplicaCard extends VBox {
         return read.node()
                 .get()
                 .value()
+                .map(ReplicaCard::decoded)
                 .map(bytes -> bytes.size() > MAX_SHOWN_BYTES ? texts.get("replica.truncated", MAX_SHOWN_BYTES) : "")
                 .orElseGet(() -> texts.get("replica.directory"));
+    }
+
+    private static Bytes decoded(Bytes bytes) {
+        return ByteKind.of(bytes).isObject() ? Bytes.of(ByteKind.readable(bytes)) : bytes;
     }
 
     private static String preview(Bytes bytes) {

@@ -132,7 +132,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     private void showChosen() {
         Optional<Bytes> then = chosen().flatMap(change -> change.node().value());
-        String shown = then.map(ByteKind::readable).orElse("");
+        String shown = then.map(bytes ->
+                        ByteKind.readable(bytes, chosen().orElseThrow().node().modRevision()))
+                .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
         action().setDisable(then.isEmpty() || chosen().equals(Optional.of(now())));
         Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
@@ -141,8 +143,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                     text(
                             now().action().isRemoval() ? "history.difference.gone" : "history.difference",
                             Texts.number(now().node().modRevision())),
-                    shown,
-                    now().node().value().map(ByteKind::readable).orElse(""));
+                    then.orElse(Bytes.EMPTY),
+                    now().node().value().orElse(Bytes.EMPTY));
         }
     }
 

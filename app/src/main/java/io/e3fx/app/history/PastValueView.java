@@ -87,7 +87,7 @@ final class PastValueView extends StackPane implements AutoCloseable {
             facts.getChildren().add(fact("past.value.lease", lease));
             buttons.getChildren().add(copy("past.value.copyLease", () -> copyText(lease, "copied.lease")));
         }
-        value.show(node.key(), bytes);
+        value.show(node.key(), bytes, node.modRevision());
         Nodes.show(message, false);
         Nodes.show(found, true);
     }

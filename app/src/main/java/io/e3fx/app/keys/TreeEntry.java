@@ -86,9 +86,9 @@ public record TreeEntry(
         return key.isHidden();
     }
 
-    /** The start of a value in one line; empty for binary data. */
+    /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */
     public static String glance(Bytes value) {
-        return ByteKind.of(value) == ByteKind.TEXT ? glance(value.text()) : "";
+        return glance(ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
     }
 
     /** The start of a text in one line, with each run of whitespace as one space. */

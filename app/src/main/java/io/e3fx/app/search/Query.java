@@ -130,15 +130,20 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     }
 
     private static String glance(KeyNode node) {
-        return node.value().map(ByteKind::of).filter(ByteKind.OTHER::equals).isPresent()
-                ? ""
-                : TreeEntry.glance(readable(node));
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.glance(readable(node)) : TreeEntry.glance(value);
     }
 
     /** Its value as the window shows it, if that is a text. */
     private static String readable(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
-        return ByteKind.of(value) == ByteKind.OTHER ? value.text() : ByteKind.readable(value);
+        return switch (ByteKind.of(value)) {
+            case TEXT, OTHER -> value.text();
+            case ENCRYPTED -> ByteKind.summary(value).orElseThrow();
+            // Decoding is a guess, and may hide text that the bytes contain.
+            case PROTOBUF -> ByteKind.readable(value) + value.text();
+            case GZIP, KUBERNETES, KUBERNETES_JSON -> ByteKind.readable(value, node.modRevision());
+        };
     }
 
     private static String excerpt(String value, int start) {

@@ -6,8 +6,10 @@ import io.e3fx.app.formats.Format;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.formats.Gzip;
 import io.e3fx.app.formats.HexDump;
-import io.e3fx.app.formats.KubernetesObject;
 import io.e3fx.app.formats.Reformatted;
+import io.e3fx.app.kubernetes.Disclosure;
+import io.e3fx.app.kubernetes.KubernetesObject;
+import io.e3fx.app.kubernetes.Protobuf;
 import io.e3fx.app.text.Spans;
 import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.Charset;
@@ -23,7 +25,8 @@ sealed interface Conversion {
     record Refused(ConversionFailure failure) implements Conversion {}
 
     /** The value in another way; takes its time. */
-    static Conversion of(Display display, Format format, Charset charset, Bytes value) {
+    static Conversion of(
+            Display display, Format format, Charset charset, Bytes value, long modRevision, Disclosure disclosure) {
         return switch (display) {
             case AS_IS -> coloured(format, value.text());
             case LAID_OUT -> of(format, Formats.pretty(format, value.text()));
@@ -32,9 +35,12 @@ sealed interface Conversion {
             case HEX, BASE64 -> new Text(display.spelling().orElseThrow().spell(value), Spans.none());
             case UNPACKED -> Gzip.unpacked(value).map(Conversion::unpacked).orElseGet(Conversion::damaged);
             case OBJECT ->
-                KubernetesObject.text(value)
+                KubernetesObject.of(value)
+                        .flatMap(object -> object.yaml(modRevision, disclosure))
                         .map(text -> coloured(Format.YAML, text))
                         .orElseGet(Conversion::damaged);
+            case PROTOBUF ->
+                Protobuf.yaml(value).map(text -> coloured(Format.YAML, text)).orElseGet(Conversion::damaged);
             case DECODED_BYTES ->
                 Base64Content.of(value.text())
                         .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
@@ -61,7 +67,7 @@ sealed interface Conversion {
     }
 
     private static Conversion unpacked(Bytes value) {
-        return ByteKind.of(value) == ByteKind.TEXT
+        return ByteKind.of(value).isText()
                 ? coloured(Format.of(value.text()), value.text())
                 : new Text(HexDump.of(value.toArray()), Spans.none());
     }

@@ -24,15 +24,18 @@ enum Display {
     BASE64,
     /** What gzip has packed. */
     UNPACKED,
-    /** An object of Kubernetes, in lines. */
-    OBJECT;
+    /** A Kubernetes object as YAML. */
+    OBJECT,
+    /** A protobuf message by field numbers. */
+    PROTOBUF;
 
     /** How its bytes are written when they can be typed into, other than as the text that they are. */
     Optional<ByteSpelling> spelling() {
         return switch (this) {
             case HEX -> Optional.of(ByteSpelling.HEX);
             case BASE64 -> Optional.of(ByteSpelling.BASE64);
-            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT -> Optional.empty();
+            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
+                Optional.empty();
         };
     }
 
@@ -47,7 +50,9 @@ enum Display {
             case TEXT -> AS_IS;
             case GZIP -> isTyped ? HEX : UNPACKED;
             case KUBERNETES -> isTyped ? HEX : OBJECT;
-            case OTHER -> isTyped ? HEX : BYTES;
+            case KUBERNETES_JSON -> isTyped ? AS_IS : OBJECT;
+            case PROTOBUF -> isTyped ? HEX : PROTOBUF;
+            case ENCRYPTED, OTHER -> isTyped ? HEX : BYTES;
         };
     }
 }

@@ -150,9 +150,10 @@ final class FormatBar extends HBox implements AutoCloseable {
             case AS_IS, BYTES -> true;
             case LAID_OUT, MINIFIED -> Formats.hasRules(now.format());
             case DECODED, DECODED_BYTES -> now.facts().isBase64();
-            case HEX, BASE64 -> now.facts().bytes() != ByteKind.TEXT || display == now.display();
+            case HEX, BASE64 -> !now.facts().bytes().isText() || display == now.display();
             case UNPACKED -> now.facts().bytes() == ByteKind.GZIP;
-            case OBJECT -> now.facts().bytes() == ByteKind.KUBERNETES;
+            case OBJECT -> now.facts().bytes().isObject();
+            case PROTOBUF -> now.facts().bytes() == ByteKind.PROTOBUF;
         };
     }
 

@@ -6,8 +6,11 @@ import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.kubernetes.EncryptedValue;
+import io.e3fx.app.text.DisclosureBoxes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.Bytes;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -21,7 +24,9 @@ import javafx.scene.layout.StackPane;
 final class ProblemBar extends HBox implements AutoCloseable {
 
     private static final List<String> TONES = List.of("info", "warning", "danger");
+    private final ValueViewModel model;
     private final Texts texts;
+    private final DisclosureBoxes boxes;
     private final StackPane picture = new StackPane();
     private final Label sentence = Nodes.label("", "problem-sentence");
     private final Button jump = new Button();
@@ -36,7 +41,9 @@ final class ProblemBar extends HBox implements AutoCloseable {
     }
 
     ProblemBar(ValueViewModel model, Texts texts, Jump jumping) {
+        this.model = model;
         this.texts = texts;
+        boxes = new DisclosureBoxes(texts, model::disclose);
         getStyleClass().add("problem-bar");
         setAlignment(Pos.CENTER_LEFT);
         sentence.setMinWidth(0);
@@ -57,8 +64,11 @@ final class ProblemBar extends HBox implements AutoCloseable {
             place.ifPresent(error -> jumping.to(error.line(), error.column()));
         });
         back.setOnAction(_ -> model.showAs(Display.AS_IS));
-        getChildren().addAll(picture, sentence, Nodes.spacer(), jump, back);
+        getChildren().addAll(picture, sentence, Nodes.spacer(), boxes, jump, back);
         subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(model.valueProperty()
+                .subscribe((_, _) -> show(model.stateProperty().get())));
+        subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
     }
 
     @Override
@@ -68,8 +78,19 @@ final class ProblemBar extends HBox implements AutoCloseable {
 
     private void show(ValueState now) {
         place = Optional.empty();
+        Bytes value = model.valueProperty().get();
+        Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
+        boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
         if (now.failure().isPresent()) {
             refused(now, now.failure().get());
+        } else if (encrypted.isPresent()) {
+            say(
+                    Icon.INFO,
+                    "info",
+                    texts.get(
+                            "kubernetes.encrypted",
+                            encrypted.get().provider(),
+                            encrypted.get().keyName()));
         } else if (now.display() != Display.AS_IS) {
             say(Icon.INFO, "info", texts.get("display.remark." + now.display()));
         } else {

@@ -72,7 +72,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
      * @param key whose value it is: what is chosen for one key holds when it is shown again
      */
     public void show(Key key, Bytes value) {
-        model.show(key, value);
+        show(key, value, 0);
+    }
+
+    /** Shows a stored value, whose mod revision is the {@code resourceVersion} of a Kubernetes object. */
+    public void show(Key key, Bytes value, long modRevision) {
+        model.show(key, value, modRevision);
     }
 
     /** Lets the value be typed into, or not. */
@@ -116,7 +121,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private boolean isTable() {
         return switch (model.stateProperty().get().display()) {
             case BYTES, DECODED_BYTES, HEX -> true;
-            case AS_IS, LAID_OUT, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT -> false;
+            case AS_IS, LAID_OUT, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
         };
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.formats.HexDump;
 import io.e3fx.app.fx.Latest;
+import io.e3fx.app.kubernetes.Disclosure;
 import io.e3fx.app.text.Spans;
 import io.e3fx.app.text.TextBuffer;
 import io.e3fx.app.value.ValueState.Facts;
@@ -40,10 +41,12 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper broken = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyObjectWrapper<Disclosure> disclosure = new ReadOnlyObjectWrapper<>(Disclosure.NONE);
     private final Latest looking;
     private final Latest converting;
     private final Subscription typing;
     private Key key = Key.ROOT;
+    private long modRevision;
 
     /** What the value was written in when it was last looked at. */
     private Format told = Format.PLAIN;
@@ -83,16 +86,45 @@ final class ValueViewModel implements AutoCloseable {
         return colours.getReadOnlyProperty();
     }
 
-    /** Shows the value of a key; of the same key in the same way as before. */
+    /** Which hidden parts of a Kubernetes object are shown. */
+    ReadOnlyObjectProperty<Disclosure> disclosureProperty() {
+        return disclosure.getReadOnlyProperty();
+    }
+
+    /** Shows or hides parts of a Kubernetes object. Secrets are masked again when another key is shown. */
+    void disclose(Disclosure wanted) {
+        disclosure.set(wanted);
+        refreshObject();
+    }
+
+    private void refreshObject() {
+        if (state.get().display() == Display.OBJECT) {
+            convert(Display.OBJECT, state.get().charset());
+        }
+    }
+
+    /** Shows a value whose revision is not known. */
     void show(Key newKey, Bytes newValue) {
+        show(newKey, newValue, 0);
+    }
+
+    /** Shows the value of a key; of the same key in the same way as before. */
+    void show(Key newKey, Bytes newValue, long newModRevision) {
+        boolean isSameRevision = newModRevision == modRevision;
+        modRevision = newModRevision;
         boolean isSameKey = newKey.equals(key);
         if (isSameKey && newValue.equals(value.get())) {
+            if (!isSameRevision) {
+                refreshObject();
+            }
             return;
         }
+        converting.cancel();
         key = newKey;
         value.set(newValue);
         if (!isSameKey) {
             told = Format.PLAIN;
+            disclosure.set(new Disclosure(disclosure.get().managedFields(), false));
         }
         ByteKind kind = ByteKind.of(newValue);
         Display natural = Display.of(kind, mayType);
@@ -122,7 +154,13 @@ final class ValueViewModel implements AutoCloseable {
         mayType = isEditable;
         ByteKind kind = state.get().facts().bytes();
         if (isOther && (isEditable || kind != ByteKind.TEXT)) {
-            showAs(Display.of(kind, isEditable));
+            Display natural = Display.of(kind, isEditable);
+            if (natural == Display.OBJECT) {
+                // The stored form of a Secret must not stay on screen while it is decoded.
+                state.set(state.get().shown(natural, state.get().charset()));
+                showText("", Spans.none(), false);
+            }
+            showAs(natural);
         }
         updateEditable();
     }
@@ -185,7 +223,7 @@ final class ValueViewModel implements AutoCloseable {
         Format format = state.get().format();
         Charset charset = state.get().charset();
         state.set(state.get().refused(Optional.empty()));
-        converting.run(() -> Conversion.of(wanted, format, charset, text), result -> {
+        converting.run(() -> Conversion.of(wanted, format, charset, text, 0, Disclosure.NONE), result -> {
             switch (result) {
                 case Conversion.Text done -> {
                     if (state.get().isEditable() && text.equals(value.get())) {
@@ -208,14 +246,16 @@ final class ValueViewModel implements AutoCloseable {
             updateEditable();
             return;
         }
-        converting.run(() -> Conversion.of(wanted, format, charset, text), result -> {
+        long revision = modRevision;
+        Disclosure disclosed = disclosure.get();
+        converting.run(() -> Conversion.of(wanted, format, charset, text, revision, disclosed), result -> {
             switch (result) {
                 case Conversion.Text done -> {
                     state.set(state.get().shown(wanted, charset));
                     showText(done.text(), done.colours(), false);
                 }
                 case Conversion.Refused refused -> {
-                    if (state.get().facts().bytes() == ByteKind.TEXT) {
+                    if (state.get().facts().bytes().isText()) {
                         showAs(Display.AS_IS);
                     } else {
                         state.set(state.get().shown(Display.BYTES, charset));
@@ -258,7 +298,7 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private static Format atFirstSight(Bytes value, ByteKind kind) {
-        return kind == ByteKind.TEXT && value.size() <= LITTLE ? Format.atFirstSight(value.text()) : Format.PLAIN;
+        return kind.isText() && value.size() <= LITTLE ? Format.atFirstSight(value.text()) : Format.PLAIN;
     }
 
     /** Tells the format, colours and checks; until that is done, the format is what it was. */
@@ -292,7 +332,7 @@ final class ValueViewModel implements AutoCloseable {
         static Look at(Bytes value, Optional<Format> chosen, Format before) {
             ByteKind kind = ByteKind.of(value);
             String text = value.text();
-            Format detected = kind == ByteKind.TEXT ? Format.of(text, before) : Format.PLAIN;
+            Format detected = kind.isText() ? Format.of(text, before) : Format.PLAIN;
             boolean isBase64 =
                     detected == Format.PLAIN && Base64Content.of(text).isPresent();
             Format format = chosen.orElse(detected);

@@ -3,6 +3,7 @@ package io.e3fx.app.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.app.kubernetes.Samples;
 import io.e3fx.app.search.Query.Place;
 import io.e3fx.app.search.SearchInput.Change;
 import io.e3fx.app.search.SearchInput.Choices;
@@ -110,5 +111,21 @@ class QueryTest {
         assertThatThrownBy(() -> slow.hit(key("/slow", "a".repeat(60) + "b")))
                 .isInstanceOf(Query.TooSlowException.class)
                 .hasMessage("/slow");
+    }
+
+    @Test
+    void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
+        KeyNode secret = new KeyNode(
+                Key.of("/s"),
+                Optional.of(Samples.secret("hunter2")),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                7,
+                1);
+
+        assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
+        assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();
     }
 }

@@ -6,10 +6,12 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.kubernetes.Samples;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -147,5 +149,21 @@ class ValuePaneTest {
                     .as(button.toString())
                     .isNotEqualTo("null");
         }
+    }
+
+    @Test
+    void aSecretIsRevealedForOneKeyOnly(FxRobot robot) {
+        robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
+        robot.clickOn(".reveal-secret");
+        robot.interact(pane.finder()::find);
+        robot.write("hunter");
+        assertThat(text(robot, ".find-count")).isEqualTo("1 of 1");
+        robot.interact(() -> pane.show(Key.of("/b"), Samples.secret("hunter3"), 8));
+        assertThat(robot.lookup(".reveal-secret").<CheckBox>query().isSelected())
+                .isFalse();
+        assertThat(text(robot, ".find-count")).doesNotContain("1");
+        robot.interact(() -> pane.show(Key.of("/c"), Bytes.of("k8s:enc:aescbc:v1:key1:x")));
+        assertThat(text(robot, ".problem-sentence")).contains("provider aescbc and key key1");
+        assertThat(isShown(robot, ".reveal-secret")).isFalse();
     }
 }

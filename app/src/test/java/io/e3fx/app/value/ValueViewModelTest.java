@@ -7,6 +7,7 @@ import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.kubernetes.Samples;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.zip.GZIPOutputStream;
@@ -217,5 +219,32 @@ class ValueViewModelTest {
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Damaged.class);
+    }
+
+    @Test
+    void aDecodedObjectNeverBecomesTheValue() {
+        for (Bytes stored : List.of(Samples.secret("hunter2"), Samples.JSON_SECRET)) {
+            model.show(Key.of("/secret" + stored.size()), stored, 7);
+            settle();
+            assertThat(shown()).contains("resourceVersion: \"7\"", "password: '***'");
+            model.setEditable(true);
+            assertThat(shown()).doesNotContain("***");
+            model.showAs(Display.OBJECT);
+            settle();
+            assertThat(state().isEditable()).isFalse();
+            model.showAs(Display.AS_IS);
+            model.setEditable(false);
+            assertThat(shown()).isEmpty();
+            settle();
+            assertThat(model.valueProperty().get()).isEqualTo(stored);
+        }
+    }
+
+    @Test
+    void aLateDecodingDoesNotReplaceTheNextValue() {
+        model.show(Key.of("/a"), Samples.secret("hunter2"));
+        model.show(Key.of("/b"), Bytes.of("text"));
+        settle();
+        assertThat(shown()).isEqualTo("text");
     }
 }

@@ -1,0 +1,13 @@
+package io.e3fx.app.kubernetes;
+
+/**
+ * Which of the parts of an object that are hidden by default are shown.
+ *
+ * @param managedFields whether {@code metadata.managedFields} is shown
+ * @param secrets whether the data of a Secret is shown instead of a mask
+ */
+public record Disclosure(boolean managedFields, boolean secrets) {
+
+    /** The default. */
+    public static final Disclosure NONE = new Disclosure(false, false);
+}

@@ -64,7 +64,7 @@ public final class AccountsTool implements Tool {
         if (action == Action.SIGN_IN) {
             dialog.run();
         } else {
-            page.safeguard().sure(page.text("accounts.title"), dialog);
+            page.safeguard().sure(page.text("accounts." + action + ".title", action.about(chosen)), dialog);
         }
     }
 

@@ -8,6 +8,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -71,6 +72,12 @@ public abstract class RequestDialog {
     }
 
     public final void show() {
+        // JavaFX centres a dialog by its preferred width, which for a paragraph is that of one unwrapped line.
+        DialogPane pane = dialog.getDialogPane();
+        pane.applyCss();
+        if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
+            pane.setPrefWidth(pane.getMaxWidth());
+        }
         dialog.show();
         Dialogs.fit(dialog);
         firstFocus().requestFocus();

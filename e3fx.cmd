@@ -36,7 +36,9 @@ if defined PAGE chcp %PAGE% <nul >nul 2>nul
 exit /b %STATUS%
 
 :app
-"%JAVA%" "--module-path=%LIB%\javafx" --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED -XX:+UseSerialGC -cp "%LIB%\app\*" "-De3fx.node.lib=%LIB%\node" io.e3fx.app.Main
+set "REST="
+if not "%~2"=="" set REST="%~2"
+"%JAVA%" "--module-path=%LIB%\javafx" --add-modules=javafx.controls --enable-native-access=javafx.graphics,ALL-UNNAMED -XX:+UseSerialGC -cp "%LIB%\app\*" "-De3fx.node.lib=%LIB%\node" io.e3fx.app.Main %REST%
 exit /b %ERRORLEVEL%
 
 :node

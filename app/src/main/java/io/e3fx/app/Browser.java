@@ -13,7 +13,7 @@ import javafx.stage.Window;
 
 /**
  * The desktop application. The system property {@code e3fx.home} names a folder for settings and clusters instead of
- * those of the platform.
+ * those of the platform. Each argument is a snapshot to open.
  */
 public final class Browser extends Application {
 
@@ -48,6 +48,7 @@ public final class Browser extends Application {
         });
         wiring.window().show();
         loaded.damaged().ifPresent(wiring::tellDamagedSettings);
+        getParameters().getRaw().forEach(file -> wiring.window().openSnapshot(Path.of(file)));
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
     }
 

@@ -47,6 +47,7 @@ class ArchitectureTest {
             members: fx page session
             health: formats fx keys members page session
             timeline: fx members page session
+            snapshot: fx members page session
             experiments: fx page
             local: experiments fx members page session text value
             leases: fx keys page session

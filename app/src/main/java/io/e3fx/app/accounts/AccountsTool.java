@@ -42,6 +42,9 @@ public final class AccountsTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         PageContext context = page.context();
         AccountsView view = new AccountsView(model, context.texts(), context.sentences(), this::ask);
+        if (page.cluster().session().isSnapshot()) {
+            view.hideCommands();
+        }
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view);
         commands.on(OPEN, () -> panes.open(ID));
         subscriptions.add(view::close);

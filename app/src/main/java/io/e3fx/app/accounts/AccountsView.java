@@ -192,6 +192,12 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         return column;
     }
 
+    /** Removes all commands, for the users and roles of a snapshot. */
+    void hideCommands() {
+        buttons.values().forEach(button -> Nodes.show(button, false));
+        buttons.clear();
+    }
+
     private void show(AccountSelection now) {
         isShowing = true;
         show(users, now.accounts().map(Accounts::users), now.user());

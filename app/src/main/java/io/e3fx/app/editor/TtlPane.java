@@ -66,6 +66,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private Optional<LeaseRow> leaseRow = Optional.empty();
     private Optional<Instant> end = Optional.empty();
     private Duration wholeTime = Duration.ZERO;
+    private boolean isStored;
 
     /** Shows nothing yet. */
     public TtlPane(TtlViewModel model, Texts texts, ProblemTexts sentences, InstantSource clock) {
@@ -146,6 +147,12 @@ public final class TtlPane extends VBox implements AutoCloseable {
         typed.setTooltip(new Tooltip(texts.get("ttl.lease.tooltip")));
     }
 
+    /** Shows only the lease and the TTL that a snapshot has stored, which does not count down. */
+    public void showStoredTtl() {
+        isStored = true;
+        getChildren().removeIf(part -> !(part instanceof PropertyLine) || part.equals(expiresRow));
+    }
+
     @Override
     public void close() {
         subscriptions.close();
@@ -203,6 +210,13 @@ public final class TtlPane extends VBox implements AutoCloseable {
             return;
         }
         leaseRow.ifPresent(LeaseRow::tick);
+        if (isStored && shown.get().expires()) {
+            timeLeft.setText(shown.get()
+                    .ttl()
+                    .map(ttl -> texts.get("snapshot.ttl", Durations.text(ttl)))
+                    .orElseGet(() -> texts.get("details.unknownTtl")));
+            return;
+        }
         Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time));
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));

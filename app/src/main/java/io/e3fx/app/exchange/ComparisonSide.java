@@ -26,6 +26,11 @@ interface ComparisonSide {
     /** What taking it over into this directory is about. */
     String subject(String directory);
 
+    /** Whether the keys are given, so that the dialog asks for nothing and shows the differences at once. */
+    default boolean isFixed() {
+        return false;
+    }
+
     /** The name of its texts. */
     String name();
 }

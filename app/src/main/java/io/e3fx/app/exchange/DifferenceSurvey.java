@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
@@ -108,6 +109,16 @@ public final class DifferenceSurvey {
         };
     }
 
+    /** Reads these keys and directories of a snapshot, then what is here under the same names. */
+    public Result ofSnapshot(KeyAccess snapshot, List<Key> paths, BooleanSupplier isCancelled) {
+        Transfer transfer = new Transfer(
+                Transfer.Kind.FROM_SNAPSHOT,
+                paths.stream().map(path -> new Transfer.Route(path, path)).toList());
+        return result(
+                new TransferSurvey(snapshot, keys, limits, clock).survey(transfer, isCancelled, _ -> {}),
+                plan -> new Result.Found(new Differences(plan, List.of(), Losses.NONE)));
+    }
+
     private Result planned(
             Transfer.Kind kind,
             Transfer.Route route,
@@ -117,11 +128,16 @@ public final class DifferenceSurvey {
             BooleanSupplier isCancelled) {
         Transfer transfer = new Transfer(kind, List.of(route));
         TransferSurvey survey = new TransferSurvey(keys, limits, clock);
-        return switch (survey.planned(transfer, List.of(wanted), isCancelled, clock.instant())) {
-            case TransferSurvey.Result.Planned(TransferPlan plan) ->
-                scope == Scope.THERE
+        return result(
+                survey.planned(transfer, List.of(wanted), isCancelled, clock.instant()),
+                plan -> scope == Scope.THERE
                         ? new Result.Found(new Differences(plan, List.of(), losses))
-                        : withOnlyHere(plan, route.target(), losses, isCancelled);
+                        : withOnlyHere(plan, route.target(), losses, isCancelled));
+    }
+
+    private static Result result(TransferSurvey.Result surveyed, Function<TransferPlan, Result> planned) {
+        return switch (surveyed) {
+            case TransferSurvey.Result.Planned(TransferPlan plan) -> planned.apply(plan);
             case TransferSurvey.Result.TooLarge(int nodes) -> new Result.TooLarge(nodes);
             case TransferSurvey.Result.Missing(Key key) -> new Result.Missing(key);
             case TransferSurvey.Result.Failed(Problem problem) -> new Result.Failed(problem);

@@ -30,6 +30,7 @@ final class DifferencesDialog extends RequestDialog {
     private final DifferencesViewModel model;
     private final PageContext context;
     private final Texts texts;
+    private final boolean isReadOnly;
     private final BiConsumer<String, DifferenceRun> start;
     private final TextField directory = new TextField();
     private final CheckBox both = new CheckBox();
@@ -59,6 +60,7 @@ final class DifferencesDialog extends RequestDialog {
         this.context = page.context();
         this.texts = context.texts();
         this.start = start;
+        isReadOnly = page.cluster().session().isSnapshot();
         model = new DifferencesViewModel(context.background());
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         DifferencesView view = new DifferencesView(model, texts, comparison);
@@ -68,7 +70,13 @@ final class DifferencesDialog extends RequestDialog {
         both.setText(texts.get("differences.both"));
         both.setSelected(scope == Scope.BOTH);
         content().getChildren().addAll(side.fields());
-        content().getChildren().addAll(field(texts.get(side.name() + ".here"), directory), both, view, leases);
+        if (!side.isFixed()) {
+            content().getChildren().addAll(field(texts.get(side.name() + ".here"), directory), both);
+        }
+        content().getChildren().addAll(view, leases);
+        if (isReadOnly) {
+            view.hideSelection();
+        }
         side.onChange(model::forget);
         directory.textProperty().subscribe((_, _) -> model.forget());
         both.selectedProperty().subscribe((_, _) -> model.forget());
@@ -81,16 +89,19 @@ final class DifferencesDialog extends RequestDialog {
             subscriptions.close();
             view.close();
         });
+        if (side.isFixed()) {
+            send();
+        }
     }
 
     @Override
     protected Node firstFocus() {
-        return content().lookup(".text-field");
+        return side.isFixed() ? action() : content().lookup(".text-field");
     }
 
     @Override
     protected void send() {
-        if (model.stateProperty().get() instanceof State.Found) {
+        if (model.stateProperty().get() instanceof State.Found && !isReadOnly) {
             model.run().ifPresent(run -> {
                 close();
                 start.accept(side.subject(directory.getText().strip()), run);
@@ -104,7 +115,7 @@ final class DifferencesDialog extends RequestDialog {
 
     private void show(State state) {
         leases.setText(
-                state instanceof State.Found found
+                state instanceof State.Found found && !isReadOnly
                         ? LeaseWarnings.of(found.differences().plan(), texts)
                         : "");
         Nodes.show(leases, !leases.getText().isEmpty());
@@ -116,10 +127,11 @@ final class DifferencesDialog extends RequestDialog {
         State state = model.stateProperty().get();
         int count = model.chosenCountProperty().get();
         action().setText(
-                        state instanceof State.Found
+                        state instanceof State.Found && !isReadOnly
                                 ? texts.get("differences.take", count)
                                 : texts.get("differences.look"));
-        action().setDisable(state instanceof State.Reading || (state instanceof State.Found && count == 0));
+        action().setDisable(
+                        state instanceof State.Reading || (state instanceof State.Found && (isReadOnly || count == 0)));
     }
 
     private String reason(Result why) {

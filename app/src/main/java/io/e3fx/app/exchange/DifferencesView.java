@@ -41,6 +41,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final TableView<Row> table = new TableView<>();
     private final ComparisonView comparison;
     private final LossesView losses;
+    private boolean isSelectable = true;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -71,6 +72,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         subscriptions.close();
         comparison.close();
         model.close();
+    }
+
+    /** Only compares: no difference can be selected. */
+    void hideSelection() {
+        isSelectable = false;
     }
 
     private void buildTable() {
@@ -133,7 +139,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         Nodes.show(this, !(state instanceof State.Nothing || state instanceof State.Refused));
         boolean hasRows = state instanceof State.Found found && !found.rows().isEmpty();
         Nodes.show(table, hasRows);
-        Nodes.show(all, hasRows);
+        Nodes.show(all, hasRows && isSelectable);
         Nodes.show(comparison, false);
         losses.show(Losses.NONE);
         if (state instanceof State.Found found) {
@@ -186,7 +192,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     /** How both sides stand, and whether that shall have an end. */
-    private static final class KindCell extends TableCell<Row, String> {
+    private final class KindCell extends TableCell<Row, String> {
         private final CheckBox box = new CheckBox();
         private Optional<Row> shown = Optional.empty();
 
@@ -200,7 +206,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             setText(null);
             setGraphic(null);
             shown.ifPresent(row -> {
-                if (row.difference().kind().isPossible()) {
+                if (!isSelectable) {
+                    setText(text);
+                } else if (row.difference().kind().isPossible()) {
                     box.selectedProperty().bindBidirectional(row.chosen());
                     box.setText(text);
                     box.setFocusTraversable(false);

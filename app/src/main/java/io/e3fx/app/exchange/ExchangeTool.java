@@ -9,8 +9,11 @@ import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
@@ -49,6 +52,27 @@ public final class ExchangeTool implements Tool {
         commands.on(EXPORT, this::export)
                 .on(IMPORT, () -> show(fileSide(), Scope.THERE, Activity.FILES))
                 .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COPY));
+    }
+
+    /**
+     * Previews and restores keys of a snapshot in this cluster.
+     *
+     * @param paths keys and directories of the snapshot; none for all
+     */
+    public void restore(ShownCluster snapshot, List<Key> paths) {
+        ClusterAccess here = page.cluster().session().access();
+        if (here.has(Trait.TEXT_PATHS)) {
+            page.host().warn(page.text("restoreKeys.v2"));
+        } else if (here.separator() != snapshot.session().access().separator()) {
+            page.host().warn(page.text("restoreKeys.separator", String.valueOf(here.separator())));
+        } else if (page.safeguard().mayWrite()) {
+            String sentence = page.text(
+                    "restoreKeys.sentence",
+                    page.host().title(snapshot),
+                    page.host().title(page.cluster()));
+            List<Key> wanted = paths.isEmpty() ? List.of(snapshot.keys().top()) : paths;
+            show(new RestoreSide(snapshot.access(), wanted, sentence), Scope.THERE, Activity.RESTORE);
+        }
     }
 
     private void export() {

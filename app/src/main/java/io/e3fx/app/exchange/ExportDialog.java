@@ -4,6 +4,7 @@ import io.e3fx.app.exchange.ExportViewModel.State;
 import io.e3fx.app.exchange.ExportViewModel.Written;
 import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;

@@ -3,6 +3,7 @@ package io.e3fx.app.exchange;
 import io.e3fx.app.exchange.DifferenceSurvey.Result;
 import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.e3fx.app.fx;
 
 import java.text.MessageFormat;
 import java.text.NumberFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
@@ -12,16 +13,16 @@ import java.util.stream.Stream;
 public final class Texts {
 
     private final ResourceBundle bundle;
-    private final String variant;
+    private final List<String> suffixes;
 
     /** Texts of one bundle. */
     public Texts(ResourceBundle bundle) {
-        this(bundle, "");
+        this(bundle, List.of());
     }
 
-    private Texts(ResourceBundle bundle, String variant) {
+    private Texts(ResourceBundle bundle, List<String> suffixes) {
         this.bundle = bundle;
-        this.variant = variant;
+        this.suffixes = suffixes;
     }
 
     /** The product's texts in the language of {@link Locale.Category#DISPLAY}, or else in English. */
@@ -32,9 +33,10 @@ public final class Texts {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES)));
     }
 
-    /** Texts of which some have other words: those under their name, a dot and that of the variant. */
+    /** Texts that prefer the entry {@code NAME.VARIANT} to what these texts have for {@code NAME}. */
     public Texts variant(String name) {
-        return new Texts(bundle, "." + name);
+        return new Texts(
+                bundle, Stream.concat(Stream.of("." + name), suffixes.stream()).toList());
     }
 
     /**
@@ -43,8 +45,11 @@ public final class Texts {
      * @throws MissingResourceException if there is none
      */
     public String get(String name, Object... arguments) {
-        String special = name + variant;
-        String pattern = bundle.getString(bundle.containsKey(special) ? special : name);
+        String pattern = bundle.getString(suffixes.stream()
+                .map(name::concat)
+                .filter(bundle::containsKey)
+                .findFirst()
+                .orElse(name));
         return arguments.length == 0
                 ? pattern
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);

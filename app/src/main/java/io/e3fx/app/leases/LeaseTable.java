@@ -22,6 +22,7 @@ final class LeaseTable extends TableView<Lease> {
 
     private final LeasesViewModel model;
     private final Texts texts;
+    private final TableColumn<Lease, Remaining> left;
 
     LeaseTable(LeasesViewModel model, Texts texts) {
         this.model = model;
@@ -31,7 +32,7 @@ final class LeaseTable extends TableView<Lease> {
         getStyleClass().add(Styles.DENSE);
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
 
-        TableColumn<Lease, Remaining> left = column("left", 200);
+        left = column("left", 200);
         left.setCellValueFactory(row -> {
             Lease lease = row.getValue();
             return Bindings.createObjectBinding(() -> remaining(lease), model.nowProperty(), model.keptProperty());
@@ -42,6 +43,10 @@ final class LeaseTable extends TableView<Lease> {
         getColumns().add(textColumn("granted", 120, lease -> Durations.text(lease.granted())));
         getColumns().add(textColumn("keys", 70, lease -> Texts.number(lease.keyCount())));
         getColumns().add(textColumn("attached", 220, LeaseTable::preview));
+    }
+
+    void hideTimeLeft() {
+        getColumns().remove(left);
     }
 
     private TableColumn<Lease, String> textColumn(String name, double width, Function<Lease, String> text) {

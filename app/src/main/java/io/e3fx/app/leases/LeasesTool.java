@@ -65,6 +65,9 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         PageContext context = page.context();
         LeasesView view = new LeasesView(leases, context.texts(), context.sentences(), this);
         StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
+        if (page.cluster().session().isSnapshot()) {
+            view.showStoredLeases();
+        }
         leases.onEnded(this::ended);
         subscriptions.add(view::close);
         subscriptions.add(leases::close);

@@ -128,6 +128,12 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         showChosen();
     }
 
+    /** Hides the countdown and the commands, for the leases of a snapshot. */
+    void showStoredLeases() {
+        table.hideTimeLeft();
+        List.of(time, grant, keep, revoke).forEach(control -> Nodes.show(control, false));
+    }
+
     private VBox header() {
         time.setId("leases-time");
         time.setPromptText(texts.get("ttl.prompt"));

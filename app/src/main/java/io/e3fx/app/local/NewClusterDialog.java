@@ -1,14 +1,19 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
+import io.e3fx.launcher.cluster.SavedCluster;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
@@ -27,15 +32,22 @@ public final class NewClusterDialog extends RequestDialog {
     private final TextField name = new TextField();
     private final Label remark = Nodes.label("", "dialog-sentence");
     private final MemoryField memory;
-    private int members = NewCluster.USUAL_SIZE;
+    private final PathField from;
+    private int members;
 
     /**
      * Asks.
      *
      * @param taken the names of the clusters that exist
+     * @param snapshot the proposed data; absent for an empty cluster
      * @param start is given the name and the spec
      */
-    public NewClusterDialog(Window owner, List<String> taken, Texts texts, BiConsumer<String, ClusterSpec> start) {
+    public NewClusterDialog(
+            Window owner,
+            List<String> taken,
+            Optional<Path> snapshot,
+            Texts texts,
+            BiConsumer<String, ClusterSpec> start) {
         super(
                 owner,
                 Icon.CLUSTER,
@@ -47,7 +59,17 @@ public final class NewClusterDialog extends RequestDialog {
         this.start = start;
         memory = new MemoryField(Optional.empty(), texts);
         name.setId("new-cluster-name");
-        name.setText(NewCluster.freeName(taken));
+        // A copy does not become the default cluster, and one member needs the least memory.
+        name.setText(NewCluster.freeName(
+                snapshot.isEmpty()
+                        ? taken
+                        : Stream.concat(taken.stream(), Stream.of(ClusterHome.DEFAULT_CLUSTER))
+                                .toList()));
+        members = snapshot.isEmpty() ? NewCluster.USUAL_SIZE : 1;
+        from = new PathField("new-cluster-from", texts);
+        from.typed().setText(snapshot.map(Path::toString).orElse(""));
+        from.typed().setAccessibleText(texts.get("newCluster.from"));
+        from.addChooser("snapshot.open.file", () -> from.openFile(owner));
         remark.setWrapText(true);
         remark.setMinHeight(Label.USE_PREF_SIZE);
         content()
@@ -56,7 +78,8 @@ public final class NewClusterDialog extends RequestDialog {
                         field(texts.get("newCluster.name"), name),
                         field(texts.get("newCluster.members"), sizes()),
                         remark,
-                        memory);
+                        memory,
+                        field(texts.get("newCluster.from"), from));
         choose(members);
     }
 
@@ -76,9 +99,18 @@ public final class NewClusterDialog extends RequestDialog {
     }
 
     private void start(String cluster) {
+        if (from.path().isEmpty() && !from.typed().getText().isBlank()) {
+            refuse(texts.get("snapshot.error.path"));
+            return;
+        }
         ClusterSpec spec;
         try {
-            spec = new ClusterSpec(OptionalInt.of(members), OptionalInt.empty()).withMemory(memory.value());
+            spec = new ClusterSpec(
+                    OptionalInt.of(members),
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    memory.value(),
+                    from.path().map(SavedCluster::new));
         } catch (IllegalArgumentException _) {
             refuse(texts.get("clusterMemory.invalid"));
             return;

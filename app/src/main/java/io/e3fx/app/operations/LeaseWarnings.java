@@ -12,7 +12,11 @@ public final class LeaseWarnings {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.detachedCount();
         return texts.join(
-                unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),
+                unrenewed == 0
+                        ? ""
+                        : texts.get(
+                                plan.kind() == Transfer.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
+                                unrenewed),
                 detached == 0 ? "" : texts.get("plan.detached", detached));
     }
 }

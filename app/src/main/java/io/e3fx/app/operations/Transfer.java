@@ -23,10 +23,15 @@ public record Transfer(Kind kind, List<Route> routes) {
         /** Deleted keys are created again. */
         RESTORE,
         /** A copy from another cluster, API or file: its paths and lease IDs mean nothing here. */
-        TAKE_OVER;
+        TAKE_OVER,
+        /** A copy from a snapshot: a key keeps its lease if that exists here, and otherwise gets a new one. */
+        FROM_SNAPSHOT;
 
-        /** The kind of a copy from one connection to another. */
+        /** The kind of a copy from one connection to another, or of their comparison. */
         public static Kind ofCopy(KeyspaceSession from, KeyspaceSession to) {
+            if (from.isSnapshot() || to.isSnapshot()) {
+                return FROM_SNAPSHOT;
+            }
             return from.hasSameKeys(to) ? COPY : TAKE_OVER;
         }
     }
@@ -92,7 +97,7 @@ public record Transfer(Kind kind, List<Route> routes) {
             if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);
             }
-            boolean isOneStore = kind != Kind.TAKE_OVER;
+            boolean isOneStore = kind != Kind.TAKE_OVER && kind != Kind.FROM_SNAPSHOT;
             if (isOneStore && route.source().equals(route.target())) {
                 return Optional.of(Fault.SAME_PLACE);
             }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What will be made where. Immutable.
@@ -19,8 +20,10 @@ import java.util.Set;
  * @param items directories before what goes into them
  * @param readAt when it was read, for times to live
  * @param leftOut skipped files: too large, binary, unreadable, or metadata such as {@code .git}
+ * @param liveLeases the leases of a snapshot's keys that exist at the target
  */
-public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
+public record TransferPlan(
+        Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut, Set<Long> liveLeases) {
 
     /** What is at a place where something shall be made. */
     public enum Place {
@@ -50,10 +53,20 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
     public TransferPlan {
         items = List.copyOf(items);
         leftOut = List.copyOf(leftOut);
+        liveLeases = Set.copyOf(liveLeases);
+    }
+
+    /** A plan that has not looked for leases. */
+    public TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
+        this(kind, items, readAt, leftOut, Set.of());
+    }
+
+    TransferPlan withLiveLeases(Set<Long> leases) {
+        return new TransferPlan(kind, items, readAt, leftOut, leases);
     }
 
     TransferPlan withLeftOut(List<String> files) {
-        return new TransferPlan(kind, items, readAt, files);
+        return new TransferPlan(kind, items, readAt, files, liveLeases);
     }
 
     /**
@@ -110,11 +123,23 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
 
     /** How many keys have a lease in another cluster, and so get a TTL here that nobody renews. */
     public int unrenewedCount() {
+        if (kind == Transfer.Kind.FROM_SNAPSHOT) {
+            return (int)
+                    writtenLeases().filter(lease -> !liveLeases.contains(lease)).count();
+        }
         return kind != Transfer.Kind.TAKE_OVER
                 ? 0
                 : (int) items.stream()
                         .filter(item -> item.source().lease() != 0 && item.place() != Place.BLOCKED)
                         .count();
+    }
+
+    /** The lease of each key that has one and would be written. */
+    Stream<Long> writtenLeases() {
+        return items.stream()
+                .filter(item -> item.place() == Place.FREE || item.place() == Place.TAKEN)
+                .map(item -> item.source().lease())
+                .filter(lease -> lease != 0);
     }
 
     /** How many existing keys are detached from their lease if they are replaced. */
@@ -135,7 +160,8 @@ public record TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt,
                 kind,
                 items.stream().filter(item -> kept.contains(item.target())).toList(),
                 readAt,
-                leftOut);
+                leftOut,
+                liveLeases);
     }
 
     /** How many keys. */

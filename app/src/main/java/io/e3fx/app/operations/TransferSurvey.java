@@ -3,6 +3,7 @@ package io.e3fx.app.operations;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result.Done;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.launcher.client.ErrorCode;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -154,7 +156,36 @@ public final class TransferSurvey {
                 }
             }
         }
-        return new Result.Planned(TransferPlan.of(transfer, sources, existing, began));
+        TransferPlan plan = TransferPlan.of(transfer, sources, existing, began);
+        return plan.kind() == Transfer.Kind.FROM_SNAPSHOT
+                ? withLiveLeases(plan, isCancelled)
+                : new Result.Planned(plan);
+    }
+
+    /**
+     * Asks for one lease at a time. One that the user may not read counts as gone, and so does one in its last second, which is how
+     * the client reports a missing lease.
+     */
+    private Result withLiveLeases(TransferPlan plan, BooleanSupplier isCancelled) {
+        Set<Long> live = new HashSet<>();
+        try {
+            for (long lease : plan.writtenLeases().distinct().toList()) {
+                if (isCancelled.getAsBoolean()) {
+                    return new Result.Cancelled();
+                }
+                switch (keys.leaseExpiration(lease)) {
+                    case Done<Optional<Instant>>(var end) ->
+                        end.filter(clock.instant().plusSeconds(1)::isBefore).ifPresent(_ -> live.add(lease));
+                    case io.e3fx.app.session.Result.Failed<Optional<Instant>>(var problem) -> {
+                        return new Result.Failed(problem);
+                    }
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Result.Cancelled();
+        }
+        return new Result.Planned(plan.withLiveLeases(live));
     }
 
     /** Reads a v3 target at once, unless it is larger than a plan. Returns whether it did. */

@@ -55,6 +55,10 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
             new AppCommand("startLocal", Icon.START, "Shortcut+Shift+L", Place.WINDOW);
     public static final AppCommand NEW_LOCAL = new AppCommand("newLocal", Place.WINDOW);
     public static final AppCommand CONNECT = new AppCommand("connect", Icon.CONNECT, "Shortcut+O", Place.WINDOW);
+    public static final AppCommand OPEN_SNAPSHOT =
+            new AppCommand("openSnapshot", Icon.DIRECTORY_OPEN, "Shortcut+Shift+O", Place.WINDOW);
+    public static final AppCommand RESTORE_KEYS = new AppCommand("restoreKeys", Icon.HISTORY, Place.PAGE);
+    public static final AppCommand LOCAL_COPY = new AppCommand("localCopy", Icon.START, Place.PAGE);
     public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.PAGE);
     public static final AppCommand OPEN_IN_TAB = new AppCommand("openInTab", Place.PAGE);
     public static final AppCommand NEXT_TAB =

@@ -46,6 +46,14 @@ public final class CommandTable {
         return true;
     }
 
+    /** Removes the action of a command, and disables it. */
+    public void withdraw(AppCommand command) {
+        actions.remove(command);
+        BooleanProperty isEnabled = state(enabled, command, true);
+        isEnabled.unbind();
+        isEnabled.set(false);
+    }
+
     /** The commands with an action here. */
     public Set<AppCommand> commands() {
         return Set.copyOf(actions.keySet());

@@ -146,7 +146,7 @@ public final class Safeguard {
     private void show(ConnectionWriteRule.State state) {
         isReadOnly.set(state.forbids());
         marks.getChildren().remove(readOnly);
-        if (state.forbids()) {
+        if (state.forbids() && state != ConnectionWriteRule.State.SNAPSHOT) {
             marks.getChildren().add(readOnly);
             readOnly.say(
                     state == ConnectionWriteRule.State.KUBERNETES ? Banner.Tone.WARNING : Banner.Tone.INFO,

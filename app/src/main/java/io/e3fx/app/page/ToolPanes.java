@@ -46,6 +46,11 @@ public final class ToolPanes extends BorderPane {
      * @param divider the share of the page's height that it has while the drawer is open
      */
     public ToolPanes(Region keys, double divider, Texts texts) {
+        this(keys, divider, true, texts);
+    }
+
+    /** The same, optionally without the Cluster page. */
+    public ToolPanes(Region keys, double divider, boolean hasClusterPage, Texts texts) {
         getStyleClass().add("tool-panes");
         paletteGroup = texts.get("palette.page");
         drawer = new Drawer(keys, divider, texts);
@@ -60,7 +65,9 @@ public final class ToolPanes extends BorderPane {
         StackPane page = holder();
         pages = new Deck(rail, content -> page.getChildren().setAll(content));
         addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
-        addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, stack(tabs, section));
+        if (hasClusterPage) {
+            addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, stack(tabs, section));
+        }
 
         BorderPane body = stack(banners, page);
         body.setMinWidth(0);

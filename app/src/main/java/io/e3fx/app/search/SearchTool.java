@@ -61,6 +61,9 @@ public final class SearchTool implements SearchView.Actions, Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
+        if (page.cluster().session().isSnapshot()) {
+            view.stopCountdown();
+        }
         panes.add(ID, page.text("search.title"), Icon.SEARCH, view);
         commands.on(OPEN, () -> ask(panes, page.cluster().keys().top()))
                 .on(BELOW, () -> ask(panes, page.cluster().chosenDirectory()))

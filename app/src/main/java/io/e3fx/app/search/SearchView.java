@@ -79,6 +79,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final ProblemTexts sentences;
     private final Actions actions;
     private final InstantSource clock;
+    private boolean isCountingDown = true;
     private final SearchForm form;
     private final TableView<Hit> table = new TableView<>();
     private final TableColumn<Hit, Hit> timeLeft;
@@ -275,7 +276,15 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         }
     }
 
+    /** Shows no remaining TTLs, for the keys of a snapshot. */
+    void stopCountdown() {
+        isCountingDown = false;
+    }
+
     private String left(Hit hit) {
+        if (!isCountingDown) {
+            return hit.lease() == 0 ? "" : texts.get("details.lease");
+        }
         return hit.expiration()
                 .map(end -> Durations.text(Duration.between(clock.instant(), end)))
                 .orElse(hit.hasUnknownTtl() ? texts.get("details.lease") : "");

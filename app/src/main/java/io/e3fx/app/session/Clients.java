@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.connect.ClusterClients;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.snapshot.SnapshotIndex;
 import java.util.List;
 
 /** The only place where the app opens connections to a cluster. The caller closes the client. */
@@ -21,6 +22,10 @@ final class Clients {
     /** A client of the v2 API, which also sends any other HTTP/1.1 request. */
     static V2Client v2(List<Endpoint> endpoints, ClientOptions options) {
         return new V2Client(endpoints, options);
+    }
+
+    static V3Client ofSnapshot(SnapshotIndex index, ClientOptions options) {
+        return new V3Client(index, options);
     }
 
     static V3Client v3(List<Endpoint> endpoints, ClientOptions options) {

@@ -22,12 +22,14 @@ public final class ConnectionWriteRule implements WriteRule {
         ALLOWED,
         /** Somebody has asked for a connection that only reads. */
         READ_ONLY,
+        /** The keys are those of a file; this state is final. */
+        SNAPSHOT,
         /** The keys are those of Kubernetes, whose own server alone should change them. */
         KUBERNETES;
 
         /** Whether it is known that nothing may be changed. */
         public boolean forbids() {
-            return this == READ_ONLY || this == KUBERNETES;
+            return this == READ_ONLY || this == SNAPSHOT || this == KUBERNETES;
         }
     }
 
@@ -52,9 +54,9 @@ public final class ConnectionWriteRule implements WriteRule {
         return state.get();
     }
 
-    /** Allows all writes from now on. */
+    /** Allows all writes from now on, except to a snapshot. */
     public void allow() {
-        state.set(State.ALLOWED);
+        var _ = state.updateAndGet(now -> now == State.SNAPSHOT ? now : State.ALLOWED);
     }
 
     /** Looks at the keys, unless that was done, and waits for the answer; without one the state stays unknown. */

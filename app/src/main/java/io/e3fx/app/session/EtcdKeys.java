@@ -17,6 +17,7 @@ import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
@@ -87,6 +88,10 @@ final class EtcdKeys implements KeyAccess {
 
     @Override
     public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+        if (access.endpoints().contains(V3Client.SNAPSHOT)) {
+            // The leases of a snapshot never expire.
+            return new Result.Done<>(Optional.empty());
+        }
         return Result.of(() -> client.leaseTtl(lease).map(ttl -> Instant.now().plus(ttl)));
     }
 

@@ -103,6 +103,16 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Describes the {@link #snapshot}; absent for a cluster. */
+    default Optional<SnapshotSummary> snapshotSummary() {
+        return Optional.empty();
+    }
+
+    /** Whether the keys are those of a file, which never change, and not those of a cluster. */
+    default boolean isSnapshot() {
+        return snapshot().isPresent();
+    }
+
     /** Starts to call the listeners. */
     void start();
 

@@ -9,6 +9,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.launcher.client.ApiVersion;
 import java.util.EnumMap;
@@ -40,11 +41,28 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     private final Map<ApiVersion, Workspace> pages = new EnumMap<>(ApiVersion.class);
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
+    private final Optional<SnapshotSession> snapshot;
     private boolean isClosed;
 
     /** Connects, and shows the keyspace that the access names. */
     ClusterPages(
             ClusterAccess access, MemberActions actions, SettingsStore memory, PageContext context, PagesHost host) {
+        this(access, Optional.empty(), actions, memory, context, host);
+    }
+
+    /** Shows a snapshot, and closes it with the page. */
+    ClusterPages(SnapshotSession snapshot, SettingsStore memory, PageContext context, PagesHost host) {
+        this(snapshot.access(), Optional.of(snapshot), MemberActions.none(), memory, context, host);
+    }
+
+    private ClusterPages(
+            ClusterAccess access,
+            Optional<SnapshotSession> snapshot,
+            MemberActions actions,
+            SettingsStore memory,
+            PageContext context,
+            PagesHost host) {
+        this.snapshot = snapshot;
         this.actions = actions;
         this.memory = memory;
         this.context = context;
@@ -90,7 +108,9 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
-        timeline.follow(page.cluster().session(), page.cluster().members());
+        if (snapshot.isEmpty()) {
+            timeline.follow(page.cluster().session(), page.cluster().members());
+        }
         setCenter(page);
         shown.set(page);
     }
@@ -113,8 +133,13 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     }
 
     private Workspace open(ClusterAccess access) {
-        PageContext own = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
-        ClusterViewModel cluster = new ClusterViewModel(keyspaces.opener(access), actions, timeline, own);
+        PageContext ofApi = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
+        PageContext own = snapshot.isPresent() ? ofApi.variant("snapshot") : ofApi;
+        ClusterViewModel cluster = new ClusterViewModel(
+                snapshot.map(SnapshotSession::opener).orElseGet(() -> keyspaces.opener(access)),
+                actions,
+                timeline,
+                own);
         Workspace page = new Workspace(cluster, counts, memory, own, host);
         pages.put(access.api(), page);
         cluster.statusProperty()

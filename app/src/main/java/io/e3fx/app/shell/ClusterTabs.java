@@ -5,6 +5,7 @@ import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
@@ -137,6 +138,25 @@ final class ClusterTabs implements AutoCloseable {
             pane.getTabs().add(tab);
         }
         pages(tab).orElseThrow().show(access.api());
+        pane.getSelectionModel().select(tab);
+    }
+
+    /** Shows a snapshot in a new tab, which replaces an earlier one of the same path: the file may have changed. */
+    void openSnapshot(SnapshotSummary snapshot, ClusterPages pages) {
+        Place place = new Place(snapshot.path(), Optional.empty());
+        pane.getTabs().stream()
+                .filter(tab -> place.equals(tab.getUserData()))
+                .findFirst()
+                .ifPresent(this::close);
+        Tab tab = new Tab(
+                find(snapshot.name()).isEmpty()
+                        ? snapshot.name()
+                        : snapshot.path().toString(),
+                pages);
+        tab.setGraphic(new IconView(Icon.SAVE));
+        tab.setOnClosed(_ -> closeContent(tab));
+        tab.setUserData(place);
+        pane.getTabs().add(tab);
         pane.getSelectionModel().select(tab);
     }
 

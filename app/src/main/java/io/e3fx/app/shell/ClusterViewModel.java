@@ -32,6 +32,7 @@ import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final TimelineViewModel timeline;
     private final HealthViewModel health;
     private final RequestsViewModel requests;
+    private final InstantSource leaseClock;
     private final Optional<LeasesViewModel> leases;
     private final Optional<LogsViewModel> logs;
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
@@ -85,7 +87,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
         subscriptions.add(members.clusterProperty().subscribe(checkHealth));
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
-        leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), context.clock()));
+        leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
+        leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), leaseClock));
         logs = memberActions instanceof LocalMembers here
                 ? Optional.of(new LogsViewModel(here.local(), context.background()))
                 : Optional.empty();
@@ -184,6 +187,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The leases; absent where the API has none. */
     public Optional<LeasesViewModel> leases() {
         return leases;
+    }
+
+    /** Schedules the polls of leases. That of a snapshot stands still, so each lease is read once. */
+    InstantSource leaseClock() {
+        return leaseClock;
     }
 
     /** The members' logs; absent where these are somewhere else. */

@@ -12,6 +12,7 @@ import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Endpoint;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,10 +68,15 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Asks for a name and a size, and starts a new cluster. */
     void found() {
+        found(Optional.empty());
+    }
+
+    /** The same, proposing a snapshot to start from. */
+    void found(Optional<Path> snapshot) {
         List<String> taken = clusters.knownProperty().get().stream()
                 .map(LocalClusters.Known::name)
                 .toList();
-        new NewClusterDialog(host.window(), taken, texts, (name, spec) -> {
+        new NewClusterDialog(host.window(), taken, snapshot, texts, (name, spec) -> {
                     LocalViewModel cluster = clusters.named(name);
                     cluster.start(spec, endpoints -> show(cluster, endpoints));
                     place.showStart(cluster);

@@ -17,10 +17,13 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ApiSearch;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.snapshot.OpenSnapshotDialog;
+import io.e3fx.app.snapshot.SnapshotDrop;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +80,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.notices = new NoticeLine(this::bringToFront, context.texts());
         this.connections = new ConnectionCommands(this, memory, context, this::openRemote);
         this.welcome = new WelcomePage(
-                clusters, local, connections, line -> copy(line, context.texts().get("copied.line.CURL")), context);
+                clusters,
+                local,
+                connections,
+                () -> run(AppCommand.OPEN_SNAPSHOT),
+                line -> copy(line, context.texts().get("copied.line.CURL")),
+                context);
         this.tabs = new ClusterTabs(welcome, context.texts().get("welcome.tab"));
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
@@ -96,6 +104,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
+        SnapshotDrop.install(scene, this::openSnapshot);
         theme.dress(scene);
         stage.setScene(scene);
         stage.setTitle(context.texts().get("app.name"));
@@ -191,6 +200,23 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         openRemote(ClusterAccess.of(endpoints).withSeparator(memory.separator()));
     }
 
+    /** Shows a snapshot, a member's database or a data directory in a read-only tab. */
+    public void openSnapshot(Path file) {
+        snapshotDialog().open(file);
+    }
+
+    private OpenSnapshotDialog snapshotDialog() {
+        return new OpenSnapshotDialog(stage, memory.separator(), context.background(), context.texts(), snapshot -> {
+            tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, memory, context, this));
+            focusPage();
+        });
+    }
+
+    @Override
+    public void startLocalCopy(Path snapshot) {
+        local.found(Optional.of(snapshot));
+    }
+
     /** The cluster that is shown. */
     public Optional<Workspace> workspace() {
         return tabs.selected().map(ClusterPages::shown);
@@ -283,14 +309,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others = tabs.all().stream()
                 .map(ClusterPages::shown)
-                .filter(other -> !other.equals(page))
+                .filter(other -> !other.equals(page) && !other.isSnapshot())
                 .toList();
         Consumer<Workspace> shown = other -> {
             tabs.show(other.cluster());
             action.accept(other);
         };
         switch (others.size()) {
-            case 0 -> warn(context.texts().get("copyToCluster.none"));
+            case 0 -> warn(page.texts().get("copyToCluster.none"));
             case 1 -> shown.accept(others.getFirst());
             default ->
                 new OtherClusterDialog(stage, others, other -> title(other.cluster()), context.texts(), shown).show();
@@ -345,6 +371,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 .on(AppCommand.NEW_LOCAL, local::found)
                 .on(AppCommand.STOP_LOCAL, () -> local.chosen(workspace()).stop())
                 .on(AppCommand.CONNECT, connections::add)
+                .on(AppCommand.OPEN_SNAPSHOT, () -> snapshotDialog().show())
                 .on(AppCommand.CLOSE_TAB, this::closeTab)
                 .on(AppCommand.QUIT, () -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)))
                 .on(AppCommand.PREFERENCES, () -> PreferencesDialog.show(stage, theme, memory, context.texts()))

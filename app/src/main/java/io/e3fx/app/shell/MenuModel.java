@@ -17,6 +17,7 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -59,11 +60,33 @@ final class MenuModel {
                         clusterMenu(keepRunning),
                         keyMenu(),
                         menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
-        pageCommands.subscribe(offered -> items.forEach((command, item) -> {
-            boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
-            item.setVisible(
-                    !isOfPage || offered.map(all -> all.contains(command)).orElse(true));
-        }));
+        pageCommands.subscribe(offered -> {
+            items.forEach((command, item) -> {
+                boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
+                item.setVisible(
+                        !isOfPage || offered.map(all -> all.contains(command)).orElse(true));
+            });
+            bar.getMenus().forEach(MenuModel::tidy);
+        });
+    }
+
+    /** Hides empty submenus, and separators that separate nothing. Returns whether an item is left. */
+    private static boolean tidy(Menu menu) {
+        boolean hasItems = false;
+        Optional<MenuItem> separator = Optional.empty();
+        for (MenuItem item : menu.getItems()) {
+            if (item instanceof SeparatorMenuItem) {
+                item.setVisible(false);
+                separator = hasItems ? Optional.of(item) : Optional.empty();
+            } else if (item instanceof Menu submenu) {
+                item.setVisible(tidy(submenu));
+            }
+            if (item.isVisible()) {
+                separator.ifPresent(line -> line.setVisible(true));
+                hasItems = true;
+            }
+        }
+        return hasItems;
     }
 
     /**
@@ -119,7 +142,8 @@ final class MenuModel {
                 "file",
                 items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
                 items(Place.KEYS),
-                items(AppCommand.CONNECT, AppCommand.CLOSE_TAB),
+                items(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY),
+                items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
                 items(AppCommand.PREFERENCES, AppCommand.QUIT));
     }
 

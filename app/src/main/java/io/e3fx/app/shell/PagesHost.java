@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.page.PageHost;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,4 +16,7 @@ public interface PagesHost extends PageHost {
 
     /** Shows the page of another cluster that is open, after asking which if there are several, and does this there. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);
+
+    /** Asks for a name and a size, and starts a local cluster with the data of a snapshot. */
+    void startLocalCopy(Path snapshot);
 }

@@ -50,7 +50,9 @@ final class StatusLine {
 
     void show(Optional<Workspace> workspace) {
         Texts texts = workspace.map(Workspace::texts).orElse(context.texts());
-        Nodes.show(endpoint, workspace.isPresent());
+        boolean isSnapshot = workspace.filter(Workspace::isSnapshot).isPresent();
+        Nodes.show(endpoint, workspace.isPresent() && !isSnapshot);
+        Nodes.show(light, !isSnapshot);
         Nodes.show(etcdIndex, workspace.isPresent());
         Nodes.show(keys, workspace.isPresent());
         if (workspace.isEmpty()) {
@@ -64,16 +66,19 @@ final class StatusLine {
         boolean isImpaired = status.state() == ConnectionStatus.State.LIVE && problem.isPresent();
         light(Optional.of(isImpaired ? ConnectionStatus.State.OUTDATED : status.state()));
         word.setText(
-                switch (status.state()) {
-                    case CONNECTING -> texts.get("status.connecting");
-                    case CATCHING_UP -> texts.get("status.catchingUp");
-                    case LIVE ->
-                        problem.map(title -> texts.get("status.liveWithProblem", title))
-                                .orElseGet(() -> texts.get("status.live"));
-                    case OUTDATED -> texts.get("status.outdated");
-                    case STALE -> texts.get("status.stale", age(status));
-                });
+                isSnapshot
+                        ? texts.get("status.snapshot")
+                        : switch (status.state()) {
+                            case CONNECTING -> texts.get("status.connecting");
+                            case CATCHING_UP -> texts.get("status.catchingUp");
+                            case LIVE ->
+                                problem.map(title -> texts.get("status.liveWithProblem", title))
+                                        .orElseGet(() -> texts.get("status.live"));
+                            case OUTDATED -> texts.get("status.outdated");
+                            case STALE -> texts.get("status.stale", age(status));
+                        });
         endpoint.setText(status.endpoint()
+                .filter(_ -> !isSnapshot)
                 .map(from ->
                         texts.get("status.endpoint", workspace.get().cluster().memberName(from), from))
                 .orElse(""));

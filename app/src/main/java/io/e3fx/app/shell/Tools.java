@@ -35,26 +35,26 @@ final class Tools {
                     KeyspaceSession::rawRequests,
                     RequestsTool.COMMANDS,
                     (page, of, sender) -> new RequestsTool(page, of.requests(), of.access(), sender)),
-            Kind.of(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
-            Kind.of(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
+            Kind.ofCluster(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
+            Kind.ofCluster(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
             Kind.of(
                     SearchTool.COMMANDS,
                     (page, of) -> new SearchTool(
                             page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
-            Kind.of(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
-            Kind.of(
+            Kind.ofCluster(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
+            Kind.ofCluster(
                     List.of(),
                     (page, of) -> new MemberPaletteTool(
                             page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
-            Kind.of(
+            Kind.ofCluster(
                     List.of(),
                     (page, of) -> new OverviewTool(
                             page,
                             of.members(),
                             of.health(),
                             member -> of.logs().ifPresent(logs -> logs.choose(member)))),
-            Kind.of(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
-            Kind.of(
+            Kind.ofCluster(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
+            Kind.ofCluster(
                     ExperimentsTool.COMMANDS,
                     (page, of) -> new ExperimentsTool(
                             page,
@@ -66,8 +66,8 @@ final class Tools {
                     KeyspaceSession::memberReads,
                     CompareTool.COMMANDS,
                     (page, of, reads) -> new CompareTool(page, of.members(), reads)),
-            Kind.of(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
-            Kind.of(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
+            Kind.ofCluster(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
+            Kind.ofCluster(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
             Kind.needing(
                     KeyspaceSession::accounts,
@@ -100,6 +100,13 @@ final class Tools {
 
         static Kind of(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {
             return new Kind(commands, create.andThen(Optional::of));
+        }
+
+        /** A tool that a snapshot does not have. */
+        static Kind ofCluster(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {
+            return new Kind(
+                    commands,
+                    (page, of) -> of.session().isSnapshot() ? Optional.empty() : Optional.of(create.apply(page, of)));
         }
 
         /** A tool that exists only where the session has this capability. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.exchange.ExchangeTool;
 import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.KeyTreeView;
@@ -8,6 +9,9 @@ import io.e3fx.app.keys.TreeClipboard;
 import io.e3fx.app.keys.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.search.SearchTool;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.Trait;
 import io.e3fx.launcher.client.Key;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +53,7 @@ final class TreeMenu {
     TreeMenu(
             KeyTreeView tree,
             KeyTreeViewModel model,
-            boolean hasDirectories,
+            KeyspaceSession session,
             CommandTable commands,
             TreeDrops drops,
             Texts texts) {
@@ -64,7 +68,7 @@ final class TreeMenu {
         closeAll = item("tree.menu.closeAll", () -> chosenDirectory().ifPresent(model::closeAll));
         edit = item(AppCommand.EDIT);
         copyValue = item(AppCommand.COPY_VALUE);
-        ContextMenu menu = menu(hasDirectories);
+        ContextMenu menu = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
         menu.setOnShowing(_ -> update());
         tree.setMenu(menu);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
@@ -103,6 +107,27 @@ final class TreeMenu {
                         new SeparatorMenuItem(),
                         delete);
         return menu;
+    }
+
+    private ContextMenu snapshotMenu() {
+        return new ContextMenu(
+                open,
+                item(AppCommand.OPEN_IN_TAB),
+                item(SearchTool.BELOW),
+                new SeparatorMenuItem(),
+                item(AppCommand.RESTORE_KEYS),
+                item(ExchangeTool.COMPARE),
+                item(ExchangeTool.EXPORT),
+                new SeparatorMenuItem(),
+                item(AppCommand.COPY_PATH),
+                copyValue,
+                new SeparatorMenuItem(),
+                item(AppCommand.HISTORY),
+                item(AppCommand.DELETED),
+                item(AppCommand.BROWSE_REVISION),
+                new SeparatorMenuItem(),
+                openAll,
+                closeAll);
     }
 
     private Menu copyAs() {

@@ -73,7 +73,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setDrops(drops);
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
-        menu = new TreeMenu(tree, model, hasDirectories, commands, drops, texts);
+        menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
         buildFilter(find);
         Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
@@ -109,6 +109,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 showOther,
                 firstKey,
                 Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
+        if (cluster.session().isSnapshot()) {
+            empty.say(Icon.KEY, "", "");
+        }
         subscriptions.add(counts.subscribe(this::explainEmpty));
         empty.getStyleClass().add("empty-narrow");
         subscriptions.add(model.treeProperty().subscribe(this::showEmpty));

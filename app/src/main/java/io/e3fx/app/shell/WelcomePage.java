@@ -13,6 +13,7 @@ import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ApiSearch;
 import io.e3fx.app.session.ClusterAccess;
@@ -73,12 +74,14 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
      * @param clusters those on this machine
      * @param local what can be done to them
      * @param connecting shows others
+     * @param openSnapshot asks for a snapshot
      * @param copy puts a line on the clipboard
      */
     WelcomePage(
             LocalClusters clusters,
             LocalCommands local,
             Connecting connecting,
+            Runnable openSnapshot,
             Consumer<String> copy,
             PageContext context) {
         this.clusters = clusters;
@@ -101,7 +104,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         connections = new ConnectionsView(connecting, texts);
         LocalClustersView onThisMachine = new LocalClustersView(local, texts);
         subscriptions.add(clusters.knownProperty().subscribe(onThisMachine::show));
-        VBox known = new VBox(onThisMachine, connections, recent);
+        Button snapshot = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(AppCommand.OPEN_SNAPSHOT.text()), openSnapshot);
+        snapshot.setId("open-snapshot");
+        VBox known = new VBox(snapshot, onThisMachine, connections, recent);
         known.getStyleClass().add("known-clusters");
         HBox.setHgrow(known, Priority.ALWAYS);
         firstSteps.getStyleClass().add("first-steps");

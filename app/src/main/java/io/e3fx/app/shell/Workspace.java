@@ -6,6 +6,7 @@ import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.editor.RecentHistoryPane;
 import io.e3fx.app.editor.TtlPane;
 import io.e3fx.app.editor.TtlViewModel;
+import io.e3fx.app.exchange.ExchangeTool;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
@@ -24,6 +25,8 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.SnapshotSummary;
+import io.e3fx.app.snapshot.SnapshotStrip;
 import io.e3fx.app.tabs.TabCommands;
 import io.e3fx.launcher.client.Key;
 import java.util.HashSet;
@@ -32,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -114,7 +119,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         .map(revisions -> new RecentHistoryPane(
                                 revisions, context.background(), texts, () -> commands.run(AppCommand.HISTORY))),
                 cluster.session().access(),
-                MenuItems.copyAs(new MenuItems(texts, commands)::item),
+                copyItems(),
                 context.background().mailbox());
         membersView =
                 new MembersView(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
@@ -124,8 +129,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         split.setDividerPositions(dividers.tree(), dividers.details());
         SplitPane.setResizableWithParent(treePane, false);
         SplitPane.setResizableWithParent(detailsView, false);
-        panes = new ToolPanes(split, dividers.tools(), context.texts());
-        panes.addBanner(strip());
+        panes = new ToolPanes(split, dividers.tools(), !isSnapshot(), context.texts());
+        panes.addBanner(cluster.session()
+                .snapshotSummary()
+                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ExchangeTool.COMPARE, texts))
+                .orElseGet(this::strip));
         panes.addBanner(stale.banner());
         tools = Tools.of(page, cluster);
         tools.forEach(tool -> tool.addTo(commands, panes));
@@ -141,6 +149,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
+        cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(safeguard.follow());
         subscriptions.add(safeguard.readOnlyProperty().subscribe(this::showDenied));
@@ -255,6 +264,36 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         cluster.close();
     }
 
+    boolean isSnapshot() {
+        return cluster.session().isSnapshot();
+    }
+
+    private List<MenuItem> copyItems() {
+        MenuItems items = new MenuItems(texts, commands);
+        return isSnapshot()
+                ? List.of(items.item(AppCommand.COPY_PATH), items.item(AppCommand.COPY_VALUE))
+                : MenuItems.copyAs(items::item);
+    }
+
+    private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
+        SnapshotCommands.withdrawFrom(commands);
+        commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
+                .on(AppCommand.RESTORE_KEYS, () -> {
+                    List<Key> keys = operations.chosen();
+                    host.onOtherCluster(this, other -> other.restore(cluster, keys));
+                });
+    }
+
+    /** This page has the journal of what is restored. */
+    private void restore(ClusterViewModel snapshot, List<Key> keys) {
+        panes.showKeys();
+        for (Tool tool : tools) {
+            if (tool instanceof ExchangeTool exchange) {
+                exchange.restore(snapshot, keys);
+            }
+        }
+    }
+
     private TtlPane ttlPane(PageContext context) {
         TtlViewModel model = new TtlViewModel(
                 cluster.access(),
@@ -262,8 +301,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock(),
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
-        TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), context.clock());
+        TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), cluster.leaseClock());
         cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
+        if (isSnapshot()) {
+            pane.showStoredTtl();
+        }
         return pane;
     }
 
@@ -322,7 +364,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showDenied() {
-        Set<AppCommand> denied = permissions.deniedProperty().get().keySet();
+        Set<AppCommand> denied = isSnapshot()
+                ? SnapshotCommands.WRITES
+                : permissions.deniedProperty().get().keySet();
         center.setReadOnly(safeguard.readOnlyProperty().get() || denied.contains(AppCommand.EDIT));
         center.showDenied(denied, denial(AppCommand.EDIT).or(() -> denial(AppCommand.NEW_KEY)));
         treePane.showDenied(denied);

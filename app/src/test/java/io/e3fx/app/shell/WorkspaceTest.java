@@ -116,6 +116,8 @@ class WorkspaceTest {
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
         needed.remove(AppCommand.CLOSE_TAB);
+        // Only a snapshot has these; see SnapshotTabIT.
+        needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
     }
 
@@ -165,6 +167,9 @@ class WorkspaceTest {
     }
 
     private record NoDesk(Window window) implements PagesHost {
+        @Override
+        public void startLocalCopy(Path snapshot) {}
+
         @Override
         public void toast(String sentence) {}
 

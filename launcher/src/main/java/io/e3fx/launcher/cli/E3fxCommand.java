@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Other commands:",
-            "  app      open the desktop app (the default command)",
+            "  app      open the desktop app (the default); app FILE opens a snapshot",
             "  node     run one member in the foreground, with etcd's flags",
             "",
             "Examples:",

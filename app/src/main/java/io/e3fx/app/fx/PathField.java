@@ -1,7 +1,5 @@
-package io.e3fx.app.exchange;
+package io.e3fx.app.fx;
 
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import java.io.File;
 import java.nio.file.InvalidPathException;
@@ -16,12 +14,12 @@ import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
 /** The path of a file or folder, typed or chosen. */
-final class PathField extends HBox {
+public final class PathField extends HBox {
 
     private final TextField typed = new TextField();
     private final Texts texts;
 
-    PathField(String id, Texts texts) {
+    public PathField(String id, Texts texts) {
         this.texts = texts;
         typed.setId(id);
         HBox.setHgrow(typed, Priority.ALWAYS);
@@ -29,27 +27,27 @@ final class PathField extends HBox {
         getChildren().add(typed);
     }
 
-    TextField typed() {
+    public TextField typed() {
         return typed;
     }
 
     /** Adds a button that asks for it in the system's way. */
-    void addChooser(String name, Runnable choose) {
+    public void addChooser(String name, Runnable choose) {
         Button button = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose);
         button.setMinWidth(Button.USE_PREF_SIZE);
         getChildren().add(button);
     }
 
-    void openFile(Window owner) {
+    public void openFile(Window owner) {
         take(new FileChooser().showOpenDialog(owner));
     }
 
-    void openFolder(Window owner) {
+    public void openFolder(Window owner) {
         take(new DirectoryChooser().showDialog(owner));
     }
 
     /** Asks where to write; the system asks whether to replace what is there. */
-    Optional<Path> saveFile(Window owner) {
+    public Optional<Path> saveFile(Window owner) {
         FileChooser chooser = new FileChooser();
         path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
         return take(chooser.showSaveDialog(owner));
@@ -64,7 +62,7 @@ final class PathField extends HBox {
     }
 
     /** The path, if it is a whole one. */
-    Optional<Path> path() {
+    public Optional<Path> path() {
         try {
             Path path = Path.of(typed.getText().strip());
             return path.isAbsolute() && path.getFileName() != null ? Optional.of(path) : Optional.empty();

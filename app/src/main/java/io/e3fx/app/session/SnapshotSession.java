@@ -1,0 +1,183 @@
+package io.e3fx.app.session;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.snapshot.SnapshotIndex;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+
+/**
+ * The keys of a snapshot file, read-only. It has no members, watch or threads, and no cluster ID, so nothing is stored for it.
+ * Thread-safe.
+ */
+public final class SnapshotSession implements KeyspaceSession {
+
+    /** The part of the progress that opening takes; indexing takes the rest. */
+    private static final double OPEN_SHARE = 0.5;
+
+    private final SnapshotIndex index;
+    private final SnapshotSummary summary;
+    private final ClusterAccess access;
+    private final ConnectionWriteRule writeRule;
+    private final V3Client client;
+    private final KeyAccess keys;
+    private volatile Consumer<? super WatchUpdate> feed = _ -> {};
+
+    private SnapshotSession(Path path, SnapshotIndex index, char separator) {
+        this.index = index;
+        SnapshotFile file = index.file();
+        long revision = file.info().revision();
+        ByteString all = ByteString.copyFrom(new byte[1]);
+        summary = new SnapshotSummary(
+                path,
+                revision,
+                file.info().compactedRevision(),
+                file.databaseBytes(),
+                index.count(all, all, revision),
+                file.hasHash());
+        access =
+                ClusterAccess.of(List.of(V3Client.SNAPSHOT)).with(ApiVersion.V3).withSeparator(separator);
+        writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT, this::client);
+        client = Clients.ofSnapshot(index, access.anyCluster().withWriting(writeRule));
+        keys = keysOf(client);
+    }
+
+    /**
+     * Verifies and indexes a file, with at most half of the free heap. Blocks; interruption cancels it.
+     *
+     * @param path a snapshot, a member's database or a data directory
+     * @param progress receives the completed share, from 0 to 1, very often and on the calling thread
+     * @throws io.e3fx.snapshot.SnapshotException if the file is not a usable snapshot
+     */
+    public static SnapshotSession open(Path path, char separator, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        SnapshotFile file = SnapshotFile.open(path, share -> progress.accept(OPEN_SHARE * share));
+        try {
+            Runtime jvm = Runtime.getRuntime();
+            long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
+            SnapshotIndex index = SnapshotIndex.of(
+                    file, freeBytes / 2, share -> progress.accept(OPEN_SHARE + (1 - OPEN_SHARE) * share));
+            return new SnapshotSession(path, index, separator);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Hands this session to one page, which closes it. */
+    public Opener opener() {
+        return (updates, _, _) -> {
+            feed = updates;
+            return this;
+        };
+    }
+
+    public SnapshotSummary summary() {
+        return summary;
+    }
+
+    @Override
+    public Optional<SnapshotIndex> snapshot() {
+        return Optional.of(index);
+    }
+
+    @Override
+    public Optional<SnapshotSummary> snapshotSummary() {
+        return Optional.of(summary);
+    }
+
+    @Override
+    public ClusterAccess access() {
+        return access;
+    }
+
+    @Override
+    public Optional<String> clusterId() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean hasSameKeys(KeyspaceSession other) {
+        return equals(other);
+    }
+
+    @Override
+    public KeyAccess keys() {
+        return keys;
+    }
+
+    @Override
+    public KeyScan scan() {
+        return new KeyScan(keys, Optional.of(client));
+    }
+
+    @Override
+    public ConnectionWriteRule writeRule() {
+        return writeRule;
+    }
+
+    @Override
+    public Result<OptionalLong> revision() {
+        return new Result.Done<>(OptionalLong.of(summary.revision()));
+    }
+
+    @Override
+    public Optional<PastRevisions> pastRevisions() {
+        return Optional.of(new EtcdRevisions(client, this::keysOf));
+    }
+
+    @Override
+    public Optional<PastKeys> past() {
+        return Optional.of(new PastKeys(keys, client));
+    }
+
+    @Override
+    public Optional<ClusterLeases> leases() {
+        return Optional.of(new ClusterLeases(client.leases(), client.leases()));
+    }
+
+    @Override
+    public Optional<ClusterAccounts> accounts() {
+        return Optional.of(new ClusterAccounts(client.accounts(), client.accounts(), Optional.empty()));
+    }
+
+    /** The keys never change, so the page is current at once. */
+    @Override
+    public void start() {
+        feed.accept(new WatchUpdate.Reload(summary.revision()));
+        feed.accept(new WatchUpdate.Live(V3Client.SNAPSHOT, summary.revision()));
+    }
+
+    @Override
+    public void reconnect() {
+        // There is no connection.
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        try {
+            index.file().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ClusterClient client() {
+        return client;
+    }
+
+    private KeyAccess keysOf(ClusterClient reader) {
+        return new EtcdKeys(reader, access, new ClusterIdentity(access.startToAsk()), () -> {});
+    }
+}

@@ -1,0 +1,147 @@
+package io.e3fx.app.snapshot;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.PathField;
+import io.e3fx.app.fx.RequestDialog;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.icons.Icon;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ProgressBar;
+import javafx.stage.Window;
+import javafx.util.Subscription;
+
+/** Asks for a snapshot and opens it, with progress. Closing the dialog cancels that. */
+public final class OpenSnapshotDialog extends RequestDialog {
+
+    private static final Duration TICK = Duration.ofMillis(100);
+
+    private final char separator;
+    private final Background background;
+    private final Texts texts;
+    private final Consumer<SnapshotSession> show;
+    private final PathField path;
+    private final ProgressBar progress = new ProgressBar(0);
+    private final Ticking ticking = new Ticking(TICK, this::showProgress);
+    private volatile double completedShare;
+    private Subscription opening = Subscription.EMPTY;
+
+    /**
+     * Opens nothing yet.
+     *
+     * @param separator of the names in keys
+     * @param show receives the session, and closes it later
+     */
+    public OpenSnapshotDialog(
+            Window owner, char separator, Background background, Texts texts, Consumer<SnapshotSession> show) {
+        super(
+                owner,
+                Icon.DIRECTORY_OPEN,
+                texts.get("snapshot.open.title"),
+                button(texts.get("snapshot.open.action"), ButtonBar.ButtonData.OK_DONE),
+                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        this.separator = separator;
+        this.background = background;
+        this.texts = texts;
+        this.show = show;
+        path = new PathField("snapshot-path", texts);
+        path.typed().setAccessibleText(texts.get("snapshot.open.path"));
+        path.addChooser("snapshot.open.file", () -> path.openFile(owner));
+        path.addChooser("snapshot.open.directory", () -> path.openFolder(owner));
+        progress.setId("snapshot-progress");
+        progress.setMaxWidth(Double.MAX_VALUE);
+        progress.setAccessibleText(texts.get("snapshot.open.progress"));
+        progress.setVisible(false);
+        content()
+                .getChildren()
+                .addAll(
+                        sentence(texts.get("snapshot.open.sentence")),
+                        field(texts.get("snapshot.open.path"), path),
+                        progress);
+        widen();
+        onClosed(() -> {
+            ticking.stop();
+            opening.unsubscribe();
+        });
+    }
+
+    /** Shows the dialog, and starts to open this file. */
+    public void open(Path file) {
+        path.typed().setText(file.toAbsolutePath().normalize().toString());
+        show();
+        send();
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return path.typed();
+    }
+
+    @Override
+    protected void send() {
+        path.path().ifPresentOrElse(this::start, () -> refuse(texts.get("snapshot.error.path")));
+    }
+
+    private void start(Path file) {
+        refuse("");
+        setBusy(true);
+        CompletableFuture<SnapshotSession> opened = new CompletableFuture<>();
+        Subscription work = background.runInterruptibly(() -> read(file, opened), problem -> {
+            opening = Subscription.EMPTY;
+            setBusy(false);
+            problem.ifPresentOrElse(this::refuse, () -> {
+                close();
+                show.accept(opened.join());
+            });
+        });
+        // The work may finish while it is being cancelled.
+        opening = work.and(() -> {
+            var _ = opened.thenAccept(SnapshotSession::close);
+        });
+    }
+
+    /** Returns why the file could not be opened. */
+    private Optional<String> read(Path file, CompletableFuture<SnapshotSession> opened) throws InterruptedException {
+        if (!Files.isRegularFile(SnapshotFile.locate(file))) {
+            return Optional.of(
+                    texts.get(Files.isDirectory(file) ? "snapshot.error.directory" : "snapshot.error.missing"));
+        }
+        try {
+            opened.complete(SnapshotSession.open(file, separator, share -> completedShare = share));
+            return Optional.empty();
+        } catch (SnapshotException e) {
+            return Optional.of(texts.get("snapshot.error." + e.reason()));
+        } catch (IOException e) {
+            return Optional.of(texts.get("snapshot.error.unreadable", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void setBusy(boolean isBusy) {
+        completedShare = 0;
+        showProgress();
+        progress.setVisible(isBusy);
+        path.setDisable(isBusy);
+        action().setDisable(isBusy);
+        if (isBusy) {
+            ticking.play();
+        } else {
+            ticking.stop();
+            path.typed().requestFocus();
+        }
+    }
+
+    private void showProgress() {
+        progress.setProgress(completedShare);
+    }
+}

@@ -1,0 +1,176 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.snapshot.Change;
+import io.e3fx.snapshot.SnapshotInfo;
+import io.e3fx.snapshot.SnapshotStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The time until a large snapshot can be browsed: in the app's session, and by a restore and a start of etcd. Needs
+ * {@code etcdutl} and {@code etcd} in the PATH, and twice the file's size on disk. Both read the file from the page cache.
+ */
+class SnapshotBenchmark {
+
+    private static final int FILE_MB = Integer.getInteger("e3fx.bench.megabytes", 2000);
+    private static final int KEYS = FILE_MB * 500;
+    private static final int KEYS_PER_DIRECTORY = 1000;
+
+    /** Two rows fill a page of 4 KiB. */
+    private static final int VALUE_BYTES = 1900;
+
+    private static final Duration DEADLINE = Duration.ofMinutes(10);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void timeToTheFirstRead() throws Exception {
+        Path file = folder.resolve("snapshot.db");
+        var noAuth = new SnapshotInfo.Auth(false, 1, List.of(), List.of());
+        var info = new SnapshotInfo(KEYS + 1L, 0, List.of(), noAuth, 1, 1, "3.5.0");
+        Files.copy(
+                new SnapshotStream(
+                        info,
+                        () -> IntStream.range(0, KEYS)
+                                .mapToObj(SnapshotBenchmark::change)
+                                .iterator()),
+                file);
+        System.out.printf("snapshot: %,d MB, %,d keys%n", Files.size(file) / 1_000_000, KEYS);
+
+        // A JVM of its own has the limited heap, and is as cold as that of the app.
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        System.out.print(run(
+                java,
+                "-Xmx512m",
+                "-XX:+UseG1GC",
+                "-XX:MaxGCPauseMillis=50",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-De3fx.bench.megabytes=" + FILE_MB,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Browse.class.getName(),
+                file.toString()));
+        restoreAndStartEtcd(file);
+    }
+
+    private void restoreAndStartEtcd(Path file) throws IOException, InterruptedException {
+        String data = "--data-dir=" + folder.resolve("data");
+        String client = "http://127.0.0.1:" + FreePorts.next();
+        String peer = "http://127.0.0.1:" + FreePorts.next();
+        String cluster = "--initial-cluster=default=" + peer;
+        String advertised = "--initial-advertise-peer-urls=" + peer;
+        long began = System.nanoTime();
+        var _ = run("etcdutl", "snapshot", "restore", file.toString(), data, cluster, advertised);
+        double restored = secondsSince(began);
+        Process etcd = new ProcessBuilder(
+                        "etcd",
+                        data,
+                        cluster,
+                        advertised,
+                        "--listen-peer-urls=" + peer,
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--quota-backend-bytes=" + (8L << 30))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("etcd.log").toFile())
+                .start();
+        try {
+            // etcd listens before it has loaded its index, and etcdctl waits for the response.
+            assertThat(run(
+                            "etcdctl",
+                            "--endpoints=" + client,
+                            "--dial-timeout=" + DEADLINE.toSeconds() + "s",
+                            "--command-timeout=" + DEADLINE.toSeconds() + "s",
+                            "get",
+                            "--keys-only",
+                            key(0)))
+                    .contains(key(0));
+            System.out.printf("etcd: restored after %.1f s, first read after %.1f s%n", restored, secondsSince(began));
+        } finally {
+            etcd.destroyForcibly().waitFor();
+        }
+    }
+
+    private static Change change(int number) {
+        byte[] value = new byte[VALUE_BYTES];
+        new SplittableRandom(number).nextBytes(value);
+        long revision = number + 2L;
+        // A prime stride visits every key once, in an order that is not that of the keys.
+        KeyValue kv = KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key((int) (number * 1_000_003L % KEYS))))
+                .setValue(ByteString.copyFrom(value))
+                .setCreateRevision(revision)
+                .setModRevision(revision)
+                .setVersion(1)
+                .build();
+        return new Change(kv, 0, false);
+    }
+
+    private static String key(int number) {
+        return "/services/group-" + number / KEYS_PER_DIRECTORY + "/instance-" + number;
+    }
+
+    private static String run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    private static double secondsSince(long nanoTime) {
+        return (System.nanoTime() - nanoTime) / 1e9;
+    }
+
+    /** Opens the file as the app does, and lists three levels of the tree. */
+    static final class Browse {
+
+        private Browse() {}
+
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            long began = System.nanoTime();
+            try (SnapshotSession session = SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, _ -> {})) {
+                double opened = secondsSince(began);
+                for (Key path : List.of(Key.ROOT, Key.of("/services"), Key.of("/services/group-0"), Key.of(key(0)))) {
+                    assertThat(session.keys().list(path, new Children())).isInstanceOf(ReadResult.Found.class);
+                }
+                double listed = secondsSince(began);
+                assertThat(session.summary().keyCount()).isEqualTo(KEYS);
+                System.gc();
+                Runtime jvm = Runtime.getRuntime();
+                System.out.printf(
+                        "e3fx: opened after %.1f s, listed after %.1f s, heap %d of %d MiB%n",
+                        opened, listed, (jvm.totalMemory() - jvm.freeMemory()) >> 20, jvm.maxMemory() >> 20);
+            }
+        }
+    }
+
+    /** Wants all children, and discards them. */
+    private static final class Children implements Listing {
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {}
+
+        @Override
+        public void received(long bytes) {}
+    }
+}

@@ -30,6 +30,8 @@ class ArchitectureTest {
             .definedBy("io.e3fx.launcher.bench..")
             .layer("experiment")
             .definedBy("io.e3fx.launcher.experiment..")
+            .layer("usage")
+            .definedBy("io.e3fx.launcher.usage..")
             .layer("cli")
             .definedBy("io.e3fx.launcher.cli..")
             .whereLayer("client")
@@ -40,8 +42,10 @@ class ArchitectureTest {
             .mayOnlyAccessLayers("client")
             .whereLayer("experiment")
             .mayOnlyAccessLayers("cluster", "client")
+            .whereLayer("usage")
+            .mayOnlyAccessLayers("client")
             .whereLayer("cli")
-            .mayOnlyAccessLayers("cluster", "client", "bench", "experiment");
+            .mayOnlyAccessLayers("cluster", "client", "bench", "experiment", "usage");
 
     @ArchTest
     static final ArchRule clientsKnowWhatTheyHaveInCommonAndNotEachOther = layeredArchitecture()

@@ -109,6 +109,7 @@ public final class Main {
         line.addSubcommand(new EjectCommand(place));
         line.addSubcommand(new EnvCommand(place));
         line.addSubcommand(new BenchCommand(place));
+        line.addSubcommand(new DuCommand(place));
         line.addSubcommand(new DoctorCommand(place));
         line.addSubcommand(new CompletionCommand(place));
     }

@@ -28,10 +28,10 @@ class JsonFieldsTest {
         folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
     }
 
-    /** All that have the option, except those that need a running cluster: {@link BenchIT}, {@link ExperimentIT}. */
+    /** All that have the option, except those that need a running cluster: {@link BenchIT}, {@link DuIT}, {@link ExperimentIT}. */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()
-                .filter(command -> !Set.of("bench", "experiment").contains(command))
+                .filter(command -> !Set.of("bench", "du", "experiment").contains(command))
                 .filter(command -> CommandHelpTest.line()
                                 .getSubcommands()
                                 .get(command)

@@ -1,0 +1,104 @@
+package io.e3fx.launcher.usage;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.v3.PrefixPages;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Measures a live cluster by reading every key and value once. Thread-safe. */
+public final class ClusterScan {
+    /** The member works for the scan during at most a quarter of the time, and a busy member slows the scan down. */
+    private static final int PAUSE_FACTOR = 3;
+
+    private final V3Client client;
+    private final Quotas quotas;
+    private final Pause pause;
+
+    /** Reads a member's quota from its metrics, because Status reports it only since etcd 3.6. */
+    public interface Quotas {
+        /** Absent if it cannot be read. */
+        OptionalLong read(Endpoint member) throws InterruptedException;
+    }
+
+    /** Waits between two pages. */
+    public interface Pause {
+        /** Returns after this time. */
+        void sleep(Duration time) throws InterruptedException;
+    }
+
+    /** Is notified after each page, on the scanning thread. */
+    public interface Progress {
+        /** {@code knownKeys} grows during the scan if the user may read several separate ranges. */
+        void scanned(long keys, long knownKeys);
+    }
+
+    /** Sends nothing yet. */
+    public ClusterScan(V3Client client, Quotas quotas, Pause pause) {
+        this.client = client;
+        this.quotas = quotas;
+        this.pause = pause;
+    }
+
+    /**
+     * Scans the readable keys of a prefix at the current revision. Interrupt the thread to cancel.
+     *
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if that revision is compacted meanwhile
+     */
+    public Usage run(Bytes prefix, char separator, Progress progress) throws EtcdException, InterruptedException {
+        Reply<Boolean> start = client.confirm();
+        long revision = start.etcdIndex().orElseThrow();
+        Optional<Maintenance.Status> status = status(start.endpoint());
+        PrefixPages pages = new PrefixPages(client, prefix, revision);
+        UsageTally tally = new UsageTally(prefix, separator);
+        long keys = 0;
+        while (pages.hasNext()) {
+            long beganNanos = System.nanoTime();
+            List<PrefixPages.Entry> page = pages.next();
+            Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
+            page.forEach(entry -> tally.add(entry.key(), entry.valueBytes(), entry.version(), 0));
+            keys += page.size();
+            progress.scanned(keys, pages.knownKeys());
+            if (pages.hasNext()) {
+                pause.sleep(took.multipliedBy(PAUSE_FACTOR));
+            }
+        }
+        UsageNode root = tally.finish();
+        Optional<Space> space = Optional.empty();
+        if (status.isPresent()) {
+            OptionalLong reported = status.get().quotaBytes();
+            space = Optional.of(Space.ofMember(
+                    status.get().bytes(),
+                    status.get().bytesInUse(),
+                    root.bytes(),
+                    prefix.isEmpty() && !pages.isRestricted(),
+                    reported.isPresent() ? reported : quotas.read(start.endpoint())));
+        }
+        return new Usage(
+                revision,
+                root,
+                tally.largest(),
+                tally.mostRewritten(),
+                Optional.of(start.endpoint()),
+                pages.isRestricted(),
+                space);
+    }
+
+    /** Some releases of etcd report the status only to root, and those before 3.4 omit the size in use. */
+    private Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
+        try {
+            return Optional.of(client.maintenance().status(member))
+                    .filter(status -> status.bytesInUse() > 0 || status.bytes() == 0);
+        } catch (RefusedException _) {
+            return Optional.empty();
+        }
+    }
+}

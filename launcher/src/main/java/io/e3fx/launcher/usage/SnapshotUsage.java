@@ -1,0 +1,69 @@
+package io.e3fx.launcher.usage;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.snapshot.SnapshotIndex;
+import io.e3fx.snapshot.SnapshotIndex.Row;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The exact usage of a snapshot, from its index; no value is read. */
+public final class SnapshotUsage {
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    private SnapshotUsage() {}
+
+    /** The usage of a prefix; its {@link Space} is always that of the whole file. */
+    public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
+        long revision = index.file().info().revision();
+        // The sort is stable, so of the rows of one key the newest comes last.
+        List<Row> rows = Stream.concat(
+                        index.changesFrom(0).stream().filter(Row::isDeletion), index.range(ZERO, ZERO, revision))
+                .sorted(Comparator.comparing(Row::key, ByteString.unsignedLexicographicalComparator()))
+                .toList();
+        UsageTally tally = new UsageTally(prefix, separator);
+        long liveBytes = 0;
+        long historyBytes = 0;
+        for (int i = 0; i < rows.size(); i++) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            Row row = rows.get(i);
+            if (i + 1 < rows.size() && rows.get(i + 1).key().equals(row.key())) {
+                continue;
+            }
+            long live = row.isDeletion() ? 0 : bytes(row);
+            long history = bytesOfAllVersions(row) - live;
+            liveBytes += live;
+            historyBytes += history;
+            Bytes key = Bytes.of(row.key().toByteArray());
+            if (key.startsWith(prefix)) {
+                tally.add(key, row.valueBytes(), row.withoutValue().getVersion(), history);
+            }
+        }
+        return new Usage(
+                revision,
+                tally.finish(),
+                tally.largest(),
+                tally.mostRewritten(),
+                Optional.empty(),
+                false,
+                Optional.of(Space.ofSnapshot(index.file().databaseBytes(), liveBytes, historyBytes)));
+    }
+
+    private static long bytesOfAllVersions(Row newest) {
+        long bytes = 0;
+        for (Optional<Row> row = Optional.of(newest);
+                row.isPresent();
+                row = row.get().previous()) {
+            bytes += bytes(row.get());
+        }
+        return bytes;
+    }
+
+    private static long bytes(Row row) {
+        return (long) row.key().size() + row.valueBytes();
+    }
+}

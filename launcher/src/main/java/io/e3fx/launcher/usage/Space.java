@@ -1,0 +1,84 @@
+package io.e3fx.launcher.usage;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * How a database is divided, and its quota.
+ *
+ * @param databaseBytes the size that counts against the quota
+ * @param quotaBytes absent if unknown; {@link Long#MAX_VALUE} if disabled
+ */
+public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaBytes) {
+    /** The default of etcd's {@code --quota-backend-bytes}. */
+    public static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+    private static final Pattern QUOTA = Pattern.compile(
+            "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
+
+    /** What a part of the database holds. */
+    public enum Kind {
+        /** The current keys and values that were read. */
+        LIVE,
+        /** Earlier versions and deleted keys in a snapshot. */
+        HISTORY,
+        /** What a member uses beyond the live data. */
+        HISTORY_AND_OVERHEAD,
+        /** The same after a partial scan, so it includes the keys that were not read. */
+        UNSCANNED,
+        /** What defragmenting a member releases. */
+        FREE,
+        /** The rest of a snapshot. */
+        FREE_AND_OVERHEAD;
+
+        /** Whether it is derived from a size that the member reports, which does not belong to one revision. */
+        public boolean isEstimate() {
+            return this == HISTORY_AND_OVERHEAD || this == UNSCANNED;
+        }
+    }
+
+    /** A part of the database. */
+    public record Part(Kind kind, long bytes) {}
+
+    public Space {
+        parts = List.copyOf(parts);
+    }
+
+    static Space ofSnapshot(long databaseBytes, long liveBytes, long historyBytes) {
+        return new Space(
+                databaseBytes,
+                List.of(
+                        new Part(Kind.LIVE, liveBytes),
+                        new Part(Kind.HISTORY, historyBytes),
+                        new Part(Kind.FREE_AND_OVERHEAD, Math.max(0, databaseBytes - liveBytes - historyBytes))),
+                OptionalLong.empty());
+    }
+
+    /** etcd updates its sizes when it commits a batch, so they can lag behind the live data. */
+    static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isWhole, OptionalLong quota) {
+        return new Space(
+                databaseBytes,
+                List.of(
+                        new Part(Kind.LIVE, liveBytes),
+                        new Part(
+                                isWhole ? Kind.HISTORY_AND_OVERHEAD : Kind.UNSCANNED,
+                                Math.max(0, inUseBytes - liveBytes)),
+                        new Part(Kind.FREE, Math.max(0, databaseBytes - inUseBytes))),
+                quota);
+    }
+
+    /** What to compare the size with: the quota, or etcd's default if that is unknown. Absent if the quota is disabled. */
+    public OptionalLong limitBytes() {
+        long limit = quotaBytes.orElse(DEFAULT_QUOTA_BYTES);
+        return limit == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(limit);
+    }
+
+    /** The quota in the text of {@code /metrics}. etcd reports a disabled quota as a negative number. */
+    public static OptionalLong quotaIn(String metrics) {
+        Matcher line = QUOTA.matcher(metrics);
+        long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
+        return bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes < 0 ? Long.MAX_VALUE : bytes);
+    }
+}

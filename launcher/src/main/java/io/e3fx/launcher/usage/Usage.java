@@ -1,0 +1,38 @@
+package io.e3fx.launcher.usage;
+
+import io.e3fx.launcher.client.Endpoint;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What fills a database at one revision.
+ *
+ * @param root the prefix that was read
+ * @param largest existing keys by the size of their current version
+ * @param mostRewritten existing keys that were written more than once, by version
+ * @param member whose database {@code space} describes; absent for a snapshot
+ * @param isRestricted whether the user may read only a part of the prefix, which is all that is counted
+ * @param space absent if the member does not report it to this user
+ */
+public record Usage(
+        long revision,
+        UsageNode root,
+        List<UsageNode> largest,
+        List<UsageNode> mostRewritten,
+        Optional<Endpoint> member,
+        boolean isRestricted,
+        Optional<Space> space) {
+
+    /** The most keys in {@link #largest} and in {@link #mostRewritten}. */
+    public static final int MAX_RANKED_KEYS = 100;
+
+    public Usage {
+        largest = List.copyOf(largest);
+        mostRewritten = List.copyOf(mostRewritten);
+    }
+
+    /** Whether it was read from a file, so that the history of each prefix is known. */
+    public boolean isSnapshot() {
+        return member.isEmpty();
+    }
+}

@@ -52,6 +52,7 @@ class ArchitectureTest {
             local: experiments fx members page session text value
             leases: fx keys page session
             accounts: fx page session
+            storage: fx keys members page session
             changes: compare editor formats fx keys page session terminal text value
             events: changes compare formats fx keys page session
             requests: changes fx page session terminal

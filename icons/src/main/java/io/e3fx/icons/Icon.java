@@ -62,6 +62,8 @@ public enum Icon {
             ""),
     /** Users: one in front of another. */
     USERS(Path.circle(9, 8, 4) + "M2.5 20a6.5 6.5 0 0 1 13 0M15.5 4.5a4 4 0 0 1 0 7M18.5 14.5a6.5 6.5 0 0 1 3 5.5", ""),
+    /** Storage: a database. */
+    STORAGE("M4.5 6a7.5 3 0 1 0 15 0a7.5 3 0 1 0 -15 0zM4.5 6v12a7.5 3 0 0 0 15 0V6M4.5 12a7.5 3 0 0 0 15 0", ""),
     /** Add. */
     ADD("M12 4.5v15M4.5 12h15", ""),
     /** A new key. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,6 +71,11 @@ public interface KeyspaceSession extends AutoCloseable {
 
     /** The maintenance of the members' data. */
     default Optional<ClusterMaintenance> maintenance() {
+        return Optional.empty();
+    }
+
+    /** Measures what fills the database of a cluster. */
+    default Optional<ClusterScan> usageScan() {
         return Optional.empty();
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RequestListener;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.usage.Space;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads and caches {@link MemberFacts}. {@code /metrics} is large, so a member is probed every 15 minutes, and sooner only
@@ -30,8 +29,6 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     private static final Duration AFTER_RESTART = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_METRICS_BYTES = 4 << 20;
-    private static final Pattern QUOTA = Pattern.compile(
-            "^etcd_server_quota_backend_bytes (-?[0-9]+(?:\\.[0-9]+)?(?:[eE]\\+?[0-9]+)?)$", Pattern.MULTILINE);
 
     private record Probe(Instant at, boolean wasDown, boolean isComplete, Optional<MemberFacts> facts) {}
 
@@ -119,7 +116,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     }
 
     /** {@code /metrics} needs no password, so none is sent. */
-    private OptionalLong readMetrics(Endpoint member) throws InterruptedException {
+    OptionalLong readMetrics(Endpoint member) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientOptions options = ClientOptions.defaults()
                 .withListener(listener)
@@ -133,16 +130,9 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         try (V2Client http = Clients.v2(
                 List.of(member),
                 access.tls().map(tls -> options.withTls(tls.context())).orElse(options))) {
-            return quota(http.send(RawRequest.of("GET", "/metrics")).body());
+            return Space.quotaIn(http.send(RawRequest.of("GET", "/metrics")).body());
         } catch (EtcdException _) {
             return OptionalLong.empty();
         }
-    }
-
-    /** The quota in Prometheus text. etcd reports a disabled quota as a negative number. */
-    static OptionalLong quota(String metrics) {
-        Matcher line = QUOTA.matcher(metrics);
-        long bytes = line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
-        return bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes < 0 ? Long.MAX_VALUE : bytes);
     }
 }

@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -203,6 +204,13 @@ public final class Session implements KeyspaceSession, RawRequests {
     public Optional<ClusterMaintenance> maintenance() {
         return client instanceof V3Client doing && pollClient instanceof V3Client asking
                 ? Optional.of(new ClusterMaintenance(doing.maintenance(), asking.maintenance(), probes))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<ClusterScan> usageScan() {
+        return client instanceof V3Client v3
+                ? Optional.of(new ClusterScan(v3, probes::readMetrics, Thread::sleep))
                 : Optional.empty();
     }
 

@@ -19,6 +19,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.storage.StorageTool;
 import io.e3fx.app.tabs.DraftsTool;
 import io.e3fx.app.timeline.TimelineChart;
 import io.e3fx.app.timeline.TimelineTool;
@@ -73,6 +74,7 @@ final class Tools {
                     KeyspaceSession::accounts,
                     AccountsTool.COMMANDS,
                     (page, _, accounts) -> new AccountsTool(page, accounts)),
+            Kind.of(StorageTool.COMMANDS, (page, _) -> new StorageTool(page)),
             Kind.of(ExchangeTool.COMMANDS, (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
 
     private Tools() {}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.RequestListener;
+import io.e3fx.launcher.usage.Space;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +31,12 @@ class MemberProbesTest {
     void theQuotaIsReadFromPrometheusText() {
         String name = "etcd_server_quota_backend_bytes";
 
-        assertThat(MemberProbes.quota("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))
+        assertThat(Space.quotaIn("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))
                 .hasValue(1L << 31);
-        assertThat(MemberProbes.quota(name + " 2.68435456E8\n")).hasValue(1L << 28);
-        assertThat(MemberProbes.quota(name + " -1\n")).hasValue(Long.MAX_VALUE);
-        assertThat(MemberProbes.quota(name + " NaN\n")).isEmpty();
-        assertThat(MemberProbes.quota("404 page not found")).isEmpty();
+        assertThat(Space.quotaIn(name + " 2.68435456E8\n")).hasValue(1L << 28);
+        assertThat(Space.quotaIn(name + " -1\n")).hasValue(Long.MAX_VALUE);
+        assertThat(Space.quotaIn(name + " NaN\n")).isEmpty();
+        assertThat(Space.quotaIn("404 page not found")).isEmpty();
     }
 
     @Test

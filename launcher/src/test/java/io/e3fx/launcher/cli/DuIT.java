@@ -87,8 +87,11 @@ class DuIT {
     void aClusterAndItsSnapshotAgreeAndTheSnapshotKnowsTheHistory() throws Exception {
         String file = folder.resolve("backup.db").toString();
         try (OutputStream out = Files.newOutputStream(Path.of(file))) {
- client.maintenance().snapshot(etcd.endpoints().getFirst(), (part, _) -> { out.write(part); return true; });
-}
+            client.maintenance().snapshot(etcd.endpoints().getFirst(), (part, _) -> {
+                out.write(part);
+                return true;
+            });
+        }
 
         String liveText = du("--endpoints", url, "--json");
         String savedText = du(file, "--json");

@@ -46,7 +46,8 @@ class UsageTallyTest {
 
         UsageNode root = tally.finish();
 
-        assertThat(all(root).filter(node -> node.kind() != Kind.OTHER).count()).isBetween(UsageTally.MAX_NODES / 2L, UsageTally.MAX_NODES + 1L);
+        assertThat(all(root).filter(node -> node.kind() != Kind.OTHER).count())
+                .isBetween(UsageTally.MAX_NODES / 2L, UsageTally.MAX_NODES + 1L);
         all(root).filter(node -> node.kind() == Kind.PREFIX).forEach(prefix -> {
             var inside = keys.subMap(prefix.name().text(), prefix.name().text() + "~");
             assertThat(prefix.keys()).isEqualTo(inside.size());

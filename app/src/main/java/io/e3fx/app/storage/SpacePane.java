@@ -1,0 +1,56 @@
+package io.e3fx.app.storage;
+
+import io.e3fx.app.fx.Nodes;
+import io.e3fx.launcher.usage.Space;
+import javafx.geometry.Orientation;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedBar;
+
+/** The parts of a database as a bar whose length is the quota, with a legend. */
+final class SpacePane extends VBox {
+    private static final class Segment extends SegmentedBar.Segment {
+        final String id;
+
+        Segment(String id, long bytes) {
+            super((double) bytes);
+            this.id = id;
+        }
+    }
+
+    SpacePane(Space space, String title, StorageTexts texts) {
+        getStyleClass().add("panel-head");
+        Label heading = Nodes.label(title);
+        heading.setWrapText(true);
+        heading.setMinHeight(USE_PREF_SIZE);
+        SegmentedBar<Segment> bar = new SegmentedBar<>();
+        bar.setSegmentViewFactory(segment -> swatch(segment.id));
+        bar.setOrientation(Orientation.HORIZONTAL);
+        bar.setMouseTransparent(true);
+        bar.setFocusTraversable(false);
+        bar.setAccessibleText(title);
+        FlowPane legend = new FlowPane();
+        legend.getStyleClass().add("storage-legend");
+        for (Space.Part part : space.parts()) {
+            add(bar, legend, new Segment(StorageTexts.id(part.kind()), part.bytes()), texts.part(part));
+        }
+        space.limitBytes().ifPresent(limit -> {
+            long left = Math.max(0, limit - space.databaseBytes());
+            add(bar, legend, new Segment("left", left), texts.get("part.left", texts.size(left)));
+        });
+        getChildren().addAll(heading, bar, legend);
+    }
+
+    private static void add(SegmentedBar<Segment> bar, FlowPane legend, Segment segment, String text) {
+        bar.getSegments().add(segment);
+        legend.getChildren().add(new Label(text, swatch(segment.id)));
+    }
+
+    private static Region swatch(String id) {
+        Region swatch = new Region();
+        swatch.getStyleClass().addAll("space-part", "space-" + id);
+        return swatch;
+    }
+}

@@ -1,0 +1,80 @@
+package io.e3fx.app.storage;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.members.ByteSizes;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.usage.Space;
+import io.e3fx.launcher.usage.Usage;
+import io.e3fx.launcher.usage.UsageNode;
+import java.util.Locale;
+
+/** The text of the Storage page. */
+record StorageTexts(Texts texts, ProblemTexts problems) {
+    private static final int KILOBYTE = 1_000;
+
+    String get(String name, Object... arguments) {
+        return texts.get("storage." + name, arguments);
+    }
+
+    String size(long bytes) {
+        return bytes < KILOBYTE ? get("bytes", bytes) : ByteSizes.text(bytes, texts);
+    }
+
+    /** The name of a node without the prefix of its parent. */
+    String name(UsageNode node, Bytes parent) {
+        Bytes name = node.name();
+        if (node.kind() == UsageNode.Kind.OTHER) {
+            return get("other");
+        }
+        if (name.isEmpty()) {
+            return get("all");
+        }
+        return (name.size() > parent.size() ? name.slice(parent.size(), name.size()) : name).toString();
+    }
+
+    /** The whole name, and the figures on a second line. */
+    String details(UsageNode node) {
+        return name(node, Bytes.EMPTY) + "\n" + get("details", size(node.bytes()), node.keys())
+                + (node.historyBytes() > 0 ? "\n" + get("details.history", size(node.historyBytes())) : "");
+    }
+
+    String summary(Usage usage) {
+        UsageNode root = usage.root();
+        return texts.join(
+                get("summary", root.keys(), size(root.bytes()), usage.revision()),
+                root.name().isEmpty() ? "" : get("prefixOnly", root.name()),
+                usage.isRestricted() ? get("restricted") : "",
+                usage.space().isEmpty() ? get("noSpace") : "");
+    }
+
+    String database(Usage usage, Space space) {
+        String size = size(space.databaseBytes());
+        String database = usage.member()
+                .map(member -> get("database.member", size, member))
+                .orElseGet(() -> get("database.file", size));
+        if (space.limitBytes().isEmpty()) {
+            return texts.join(database, get("quota.disabled"));
+        }
+        long limit = space.limitBytes().getAsLong();
+        String quota = space.quotaBytes().isPresent() ? "quota" : usage.isSnapshot() ? "quota.file" : "quota.unknown";
+        return texts.join(database, get(quota, (double) space.databaseBytes() / limit, size(limit)));
+    }
+
+    String part(Space.Part part) {
+        return get("part." + id(part.kind()), size(part.bytes()));
+    }
+
+    static String id(Space.Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String failure(Problem problem) {
+        return problem instanceof Problem.Refused(EtcdError error) && error.is(ErrorCode.EVENT_INDEX_CLEARED)
+                ? get("compacted")
+                : get("failed", problems.apply(problem));
+    }
+}

@@ -1,0 +1,80 @@
+package io.e3fx.app.storage;
+
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.usage.ClusterScan;
+import io.e3fx.launcher.usage.Usage;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.util.Subscription;
+
+/** Runs one scan at a time, and keeps the result of the last complete one. Confined to the FX thread. */
+final class StorageViewModel {
+    /** Measures a cluster or a snapshot. Blocks. */
+    interface Source {
+        Usage read(ClusterScan.Progress progress) throws EtcdException, InterruptedException;
+    }
+
+    sealed interface State {
+        record Idle() implements State {}
+
+        record Scanning(long keys, long knownKeys) implements State {}
+
+        record Failed(Problem problem) implements State {}
+    }
+
+    private final Source source;
+    private final Background background;
+    private final ObjectProperty<State> state = new SimpleObjectProperty<>(new State.Idle());
+    private final ObjectProperty<Optional<Usage>> usage = new SimpleObjectProperty<>(Optional.empty());
+    private Subscription running = Subscription.EMPTY;
+
+    /** Tells the progress of a cancelled scan from that of the next one. */
+    private int generation;
+
+    StorageViewModel(Source source, Background background) {
+        this.source = source;
+        this.background = background;
+    }
+
+    ReadOnlyObjectProperty<State> stateProperty() {
+        return state;
+    }
+
+    ReadOnlyObjectProperty<Optional<Usage>> usageProperty() {
+        return usage;
+    }
+
+    void start() {
+        cancel();
+        int scan = generation;
+        state.set(new State.Scanning(0, 0));
+        ClusterScan.Progress progress =
+                (keys, knownKeys) -> background.mailbox().post(() -> {
+                    if (scan == generation) {
+                        state.set(new State.Scanning(keys, knownKeys));
+                    }
+                });
+        running = background.runInterruptibly(() -> Result.of(() -> source.read(progress)), this::finish);
+    }
+
+    void cancel() {
+        generation++;
+        running.unsubscribe();
+        state.set(new State.Idle());
+    }
+
+    private void finish(Result<Usage> result) {
+        switch (result) {
+            case Result.Done<Usage>(Usage measured) -> {
+                usage.set(Optional.of(measured));
+                state.set(new State.Idle());
+            }
+            case Result.Failed<Usage>(Problem problem) -> state.set(new State.Failed(problem));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testfx.framework.junit5.Start;
+
+/** The Storage page on a real etcd. */
+@Tag("long")
+class RealEtcdStorageIT extends V3Window {
+    @Start
+    void start(Stage stage) throws IOException {
+        open(stage);
+    }
+
+    @Override
+    OneMember member(Path folder) throws IOException {
+        return OneMember.ofEtcdWithoutV2(folder, "--quota-backend-bytes=1000000", "--backend-batch-limit=1");
+    }
+
+    @Test
+    void aScanLeadsFromThePrefixesToAKey() throws Exception {
+        put("/registry/pods/web", "x".repeat(30_000));
+        put("/registry/pods/db", "x".repeat(12_000));
+        put("/registry/secrets/tls", "x".repeat(9_000));
+        put("/config/app", "x".repeat(14_000));
+        put("/leader", "x".repeat(20_000));
+        put("/leader", "node-2");
+        connect();
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);
+        driver.await("no scan yet", () -> driver.shows("What fills the database?"));
+        driver.click("#storage-scan");
+        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values take 65 kB"));
+        assertThat(driver.showsPartly("of the quota of 1.0 MB")).isTrue();
+        assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.tabTo("#storage-treemap");
+        driver.press(KeyCode.ENTER);
+        driver.await("the tree follows the treemap", () -> driver.shows("secrets/"));
+        driver.click("#storage-up");
+        driver.await("the root", () -> !driver.isUsable("#storage-up"));
+
+        driver.click("#storage-tab-rewritten");
+        driver.tabTo("#storage-rewritten");
+        driver.press(KeyCode.HOME);
+        driver.press(KeyCode.ENTER);
+        driver.await(
+                "the key is open",
+                () -> driver.isUsable("#key-tree") && driver.value().equals("node-2"));
+    }
+}

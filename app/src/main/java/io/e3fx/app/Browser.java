@@ -48,7 +48,11 @@ public final class Browser extends Application {
         });
         wiring.window().show();
         loaded.damaged().ifPresent(wiring::tellDamagedSettings);
-        getParameters().getRaw().forEach(file -> wiring.window().openSnapshot(Path.of(file)));
+        // There are no parameters unless the toolkit has launched this instance.
+        Optional.ofNullable(getParameters())
+                .map(Parameters::getRaw)
+                .orElse(List.of())
+                .forEach(file -> wiring.window().openSnapshot(Path.of(file)));
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
     }
 

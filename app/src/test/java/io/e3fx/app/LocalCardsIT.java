@@ -69,8 +69,10 @@ class LocalCardsIT {
         driver.click("#dialog-action");
         driver.await("it has joined", START, () -> driver.count(".member-chip.follower") == 1);
         wipe("etcd2");
+        driver.open("logs");
+        driver.await("the merged logs", () -> log().contains("etcd1 | ") && log().contains("etcd2 | "));
         choose("etcd2", "Show log");
-        driver.await("its log", () -> log().contains("etcd2"));
+        driver.await("its log", () -> log().contains("etcd2") && !log().contains("etcd1 | "));
         int before = log().length();
         choose("etcd2", "Kill");
         driver.await("it is down", START, () -> driver.count(".member-chip.down") == 1);

@@ -25,6 +25,7 @@ public abstract class RequestDialog {
     private final Label problem = Nodes.label("", "field-problem");
     private final VBox content = new VBox();
     private final Button action;
+    private final Node cancel;
 
     /** The events that lead to a subclass come once it is shown. */
     @SuppressWarnings("this-escape")
@@ -43,6 +44,7 @@ public abstract class RequestDialog {
         all.getStyleClass().add("dialog-content");
         dialog.getDialogPane().setContent(Dialogs.scrolling(all));
         action = (Button) dialog.getDialogPane().lookupButton(actionType);
+        cancel = dialog.getDialogPane().lookupButton(cancelType);
         action.setId("dialog-action");
         action.getStyleClass().add(Styles.ACCENT);
         // Buttons of one size keep it when the text of one becomes longer.
@@ -86,6 +88,11 @@ public abstract class RequestDialog {
     /** What has the focus when the dialog appears. */
     protected Node firstFocus() {
         return action;
+    }
+
+    /** The Cancel button, which has the focus where one key press must not destroy data. */
+    protected final Node cancelButton() {
+        return cancel;
     }
 
     /** Does this when the dialog is gone, however it went. */

@@ -295,6 +295,11 @@ public final class KeyTreeViewModel {
         changed(Set.of(directory), Set.of());
     }
 
+    /** Reads the visible leases again, because a new leader restarts their TTLs. */
+    public void leaderChanged() {
+        previews.invalidateLeases();
+    }
+
     /** Reads everything again that is loaded. */
     public void reloadAll() {
         Set<Key> directories = new HashSet<>(contents.remarked());

@@ -112,6 +112,10 @@ final class RowPreviews {
         leases.invalidateAll();
     }
 
+    void invalidateLeases() {
+        leases.invalidateAll();
+    }
+
     /** Takes the TTL of a key that was read or written elsewhere for all keys on its lease. */
     void noteTtl(KeyNode node) {
         if (node.lease() != 0 && node.expiration().isPresent()) {

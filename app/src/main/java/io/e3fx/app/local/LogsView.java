@@ -25,7 +25,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The log of one member at a time. It follows its end until the user scrolls up. */
+/** The members' merged logs, or one member's. It follows the end until the user scrolls up. */
 final class LogsView extends BorderPane implements AutoCloseable {
 
     private static final KeyCombination FIND = new KeyCodeCombination(KeyCode.F, KeyCombination.SHORTCUT_DOWN);
@@ -45,6 +45,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
     private final TextView view;
     private final Finder finder;
     private final Subscriptions subscriptions = new Subscriptions();
+    private List<String> members = List.of();
     private boolean isShowing;
 
     LogsView(LogsViewModel model, MembersViewModel members, Actions actions, PageContext context) {
@@ -59,6 +60,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
         follow.getStyleClass().add(Styles.SMALL);
         follow.selectedProperty().bindBidirectional(model.followsProperty());
         names.getStyleClass().add("log-names");
+        names.getChildren().add(button(Optional.empty(), texts.get("logs.all")));
         Button copy = Nodes.button(Icon.COPY, texts.get("logs.copy"), () -> actions.copy(buffer.text()), Styles.SMALL);
         copy.setId("log-copy");
         Button folder = Nodes.button(Icon.DIRECTORY_OPEN, texts.get("logs.folder"), actions::openFolder, Styles.SMALL);
@@ -92,36 +94,32 @@ final class LogsView extends BorderPane implements AutoCloseable {
     }
 
     private void showNames(List<MembersViewModel.Card> cards) {
-        List<String> members = cards.stream().map(card -> card.member().name()).toList();
-        if (members.equals(names.getChildren().stream().map(LogsView::name).toList())) {
-            return;
+        List<String> now = cards.stream().map(card -> card.member().name()).toList();
+        if (!now.equals(members)) {
+            members = now;
+            names.getChildren().remove(1, names.getChildren().size());
+            now.forEach(name -> names.getChildren().add(button(Optional.of(name), name)));
+            model.setMembers(now);
+            showChosen();
         }
-        names.getChildren().setAll(members.stream().map(this::button).toList());
-        if (model.memberProperty().get().filter(members::contains).isEmpty()) {
-            members.stream().findFirst().ifPresent(model::choose);
-        }
-        showChosen();
     }
 
-    private ToggleButton button(String member) {
-        ToggleButton button = new ToggleButton(member);
-        button.setId("log-" + member);
+    private ToggleButton button(Optional<String> member, String text) {
+        ToggleButton button = new ToggleButton(text);
+        button.setId("log-" + member.orElse("all"));
+        button.setUserData(member);
         button.setMnemonicParsing(false);
         button.getStyleClass().add(Styles.SMALL);
         button.setOnAction(_ -> {
-            model.choose(member);
+            model.select(member);
             showChosen();
         });
         return button;
     }
 
     private void showChosen() {
-        Optional<String> chosen = model.memberProperty().get();
-        names.getChildren().forEach(node -> ((ToggleButton) node).setSelected(chosen.equals(Optional.of(name(node)))));
-    }
-
-    private static String name(javafx.scene.Node button) {
-        return ((ToggleButton) button).getText();
+        Optional<String> selected = model.memberProperty().get();
+        names.getChildren().forEach(node -> ((ToggleButton) node).setSelected(selected.equals(node.getUserData())));
     }
 
     /** The last lines first. */

@@ -2,7 +2,7 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.launcher.cluster.LogTail;
+import io.e3fx.launcher.cluster.MergedLogs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
-/** The end of one member's log, which grows while it is looked at. Confined to the FX thread. */
+/** The end of the members' merged logs, or of one member's, which grows while it is visible. Confined to the FX thread. */
 public final class LogsViewModel implements AutoCloseable {
 
     /** Soon enough for eyes. */
@@ -28,6 +28,7 @@ public final class LogsViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Optional<String>> member = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     private final BooleanProperty follows = new SimpleBooleanProperty(true);
+    private List<String> members = List.of();
     private LogEnd end = LogEnd.EMPTY;
     private boolean isSeen;
 
@@ -38,7 +39,7 @@ public final class LogsViewModel implements AutoCloseable {
         follows.subscribe((_, _) -> read());
     }
 
-    /** Whose log it is; absent until one is chosen. */
+    /** The selected member; absent for all members. */
     ReadOnlyObjectProperty<Optional<String>> memberProperty() {
         return member.getReadOnlyProperty();
     }
@@ -60,7 +61,20 @@ public final class LogsViewModel implements AutoCloseable {
 
     /** Shows the log of this member, and follows it. */
     public void choose(String name) {
-        member.set(Optional.of(name));
+        select(Optional.of(name));
+    }
+
+    /** Sets the cluster's members. A selected member that has left gives way to all. */
+    void setMembers(List<String> names) {
+        members = names;
+        if (member.get().filter(names::contains).isEmpty()) {
+            select(Optional.empty());
+        }
+    }
+
+    /** Shows and follows the log of this member, or of all. */
+    void select(Optional<String> name) {
+        member.set(name);
         if (follows.get()) {
             read();
         } else {
@@ -82,27 +96,27 @@ public final class LogsViewModel implements AutoCloseable {
     /** Begins anew: what was being read may have been cut off. */
     private void read() {
         reading.cancel();
-        if (isSeen && follows.get() && member.get().isPresent()) {
-            String name = member.get().get();
-            reading.run(() -> first(name), this::begin);
+        if (isSeen && follows.get()) {
+            List<String> names = member.get().map(List::of).orElse(members);
+            reading.run(() -> first(names), this::begin);
         }
     }
 
-    private record First(Optional<LogTail> tail, List<String> lines) {}
+    private record First(MergedLogs tail, List<String> lines) {}
 
-    private First first(String name) {
-        Optional<LogTail> tail = local.log(name);
-        return new First(
-                tail, tail.map(log -> lines(() -> log.last(MOST_LINES))).orElse(List.of()));
+    private First first(List<String> names) {
+        var tail = new MergedLogs(
+                names.stream().flatMap(name -> local.log(name).stream()).toList(), (_, prefix) -> prefix);
+        return new First(tail, lines(() -> tail.last(MOST_LINES)));
     }
 
     private void begin(First first) {
         end = LogEnd.EMPTY.with(first.lines());
         text.set(end.text());
-        first.tail().ifPresent(this::goOn);
+        goOn(first.tail());
     }
 
-    private void goOn(LogTail tail) {
+    private void goOn(MergedLogs tail) {
         reading.run(PAUSE, () -> lines(tail::next), lines -> {
             end = end.with(lines);
             text.set(end.text());

@@ -96,7 +96,8 @@ final class MaintenanceDialog extends RequestDialog {
         return switch (kind) {
             case COMPACT, SNAPSHOT -> typed;
             case MOVE_LEADER -> next;
-            case RECLAIM, DEFRAGMENT, DISARM -> action();
+            case RECLAIM -> cancelButton();
+            case DEFRAGMENT, DISARM -> action();
         };
     }
 

@@ -117,7 +117,13 @@ final class MemberCardView extends VBox {
                 stat("member.etcdIndex", etcdIndex),
                 stat("member.latency", latency));
         stats.getStyleClass().add("member-stats");
-        faults = new FaultBadge(model::heal, texts);
+        faults = new FaultBadge(
+                member -> {
+                    // The Heal button disappears, and the focus would move to the next member's Stop button.
+                    menu.requestFocus();
+                    model.heal(member);
+                },
+                texts);
         getChildren().addAll(head, stats, failure, faults);
         setFocusTraversable(false);
     }

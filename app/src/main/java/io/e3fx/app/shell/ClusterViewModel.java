@@ -105,6 +105,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         onFeeds(editor::accept);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
+        subscriptions.add(members.clusterProperty()
+                .map(cluster -> cluster.leader().map(MemberView::raftTerm))
+                .subscribe((_, _) -> keys.leaderChanged()));
         subscriptions.add(keys.freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
     }
 

@@ -138,7 +138,9 @@ final class History {
 
     private void recordMember(Observation now, Card card) {
         String name = card.member().name();
-        Lane known = lanes.get(card.member().id());
+        Lane known = predecessor(now, name)
+                .map(lanes::remove)
+                .orElse(lanes.get(card.member().id()));
         if (known == null && lanes.size() >= MAX_LANES) {
             return;
         }
@@ -165,6 +167,16 @@ final class History {
                 .filter(fault -> !before.contains(fault))
                 .forEach(fault -> add(new TimelineEvent.FaultInjected(now.at(), name, fault)));
         lane.faults().observe(now.at(), faults);
+    }
+
+    /** A member that was wiped rejoins with its name and a new ID, and continues its lane. */
+    private Optional<String> predecessor(Observation now, String name) {
+        return lanes.entrySet().stream()
+                .filter(lane -> lane.getValue().name().equals(name))
+                .map(Map.Entry::getKey)
+                .filter(id -> now.cards().stream()
+                        .noneMatch(card -> card.member().id().equals(id)))
+                .findAny();
     }
 
     /** An election is one event, not one more for each member that learns of the result. */

@@ -26,6 +26,8 @@ class HistoryTest {
     private final TimelineTexts texts = new TimelineTexts(Texts.load());
     private List<InjectedFault> faults = List.of();
 
+    private String idSuffix = "";
+
     @Test
     void aFailoverIsListedOnceAndTheFirstPollIsNoEvent() {
         assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
@@ -84,6 +86,17 @@ class HistoryTest {
         poll(4_000, 2, 1, LEADER);
 
         assertThat(events()).containsExactly("m1 removed", "Delay 200 ms cleared on m1", "Delay 200 ms injected on m1");
+    }
+
+    @Test
+    void aWipedMemberContinuesItsLane() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        poll(1_000, 2, 1, LEADER, FOLLOWER);
+        idSuffix = "-new";
+        poll(2_000, 2, 1, LEADER, FOLLOWER);
+
+        assertThat(history.lanes()).hasSize(2);
+        assertThat(roleAt(1, 500)).isPresent().isEqualTo(roleAt(1, 2_000));
     }
 
     @Test
@@ -169,7 +182,7 @@ class HistoryTest {
             String name = "m" + members.size();
             OptionalLong index = OptionalLong.of(revision);
             members.add(new MemberView(
-                    name,
+                    name + idSuffix,
                     name,
                     Optional.empty(),
                     standing,

@@ -16,6 +16,7 @@ import java.util.List;
  * follows that, and misses only what is written in that very moment. Confined to one thread.
  */
 public final class LogTail {
+    private final String member;
 
     /** How much is read at a time; a longer line is cut there. */
     private static final int PIECE_BYTES = 1 << 20;
@@ -27,10 +28,11 @@ public final class LogTail {
 
     /** The log of this member. */
     public LogTail(MemberLayout member) {
-        this(member.logFile());
+        this(member.name(), member.logFile());
     }
 
-    LogTail(Path file) {
+    LogTail(String member, Path file) {
+        this.member = member;
         this.file = file;
         this.older = NodeLog.older(file);
     }
@@ -106,5 +108,9 @@ public final class LogTail {
         } catch (NoSuchFileException _) {
             return new byte[0];
         }
+    }
+
+    String member() {
+        return member;
     }
 }

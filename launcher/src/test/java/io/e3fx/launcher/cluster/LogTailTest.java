@@ -20,7 +20,7 @@ class LogTailTest {
     @BeforeEach
     void open() {
         file = folder.resolve("etcd1.log");
-        tail = new LogTail(file);
+        tail = new LogTail("etcd1", file);
     }
 
     private void write(String text) throws Exception {

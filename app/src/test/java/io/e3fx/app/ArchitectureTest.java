@@ -35,13 +35,14 @@ class ArchitectureTest {
             formats: kubernetes
             files: formats
             text: fx kubernetes
-            session:
-            terminal: session
+            ssh:
+            session: ssh
+            terminal: session ssh
             compare: formats fx kubernetes text
             value: formats fx kubernetes text
             keys: formats fx session
             editor: compare formats fx session terminal text value
-            connect: files formats fx session
+            connect: files formats fx session ssh
             page: editor formats fx keys session terminal value
             tabs: editor fx keys page session
             members: fx page session

@@ -31,10 +31,13 @@ final class CheckList extends VBox {
     }
 
     /** Shows how far it has come; while it goes on the next step is marked. */
-    void show(CheckResult result, boolean isUnderWay) {
+    void show(CheckResult result, boolean isUnderWay, boolean usesSsh) {
         getChildren().clear();
         Optional<CheckStep> next = result.next().filter(_ -> isUnderWay);
         for (CheckStep step : CheckStep.values()) {
+            if (step == CheckStep.SSH && !usesSsh) {
+                continue;
+            }
             Optional<CheckResult.Step> done = result.step(step);
             if (done.isPresent()) {
                 getChildren().add(done(step, done.get()));
@@ -54,7 +57,13 @@ final class CheckList extends VBox {
                 row(step, Icon.WARNING, "step-warned", findings.say(warned.finding()), time(warned.duration()));
             case CheckResult.Step.Failed failed ->
                 row(step, Icon.ERROR, "step-failed", findings.say(failed.finding()), time(failed.duration()));
-            case CheckResult.Step.LeftOut _ -> row(step, Icon.CHECK, "step-waiting", texts.get("check.leftOut"), "");
+            case CheckResult.Step.LeftOut _ ->
+                row(
+                        step,
+                        Icon.CHECK,
+                        "step-waiting",
+                        texts.get(step == CheckStep.DNS ? "check.resolvedBySsh" : "check.leftOut"),
+                        "");
         };
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.icons.Icon;
 import java.time.InstantSource;
 import java.util.List;
@@ -57,13 +58,14 @@ public final class ConnectDialog {
             Window owner,
             Background background,
             InstantSource clock,
+            SshTunnels tunnels,
             Texts texts,
             Function<? super Problem, String> sentences,
             Actions actions) {
         this.texts = texts;
         this.actions = actions;
         fields = new ConnectFields(texts);
-        model = new ConnectViewModel(background, clock);
+        model = new ConnectViewModel(background, clock, tunnels);
         list = new CheckList(texts, new FindingText(texts, sentences));
         ButtonType connectType = new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
         ButtonType cancelType = new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
@@ -219,7 +221,7 @@ public final class ConnectDialog {
         boolean isChecking = model.phaseProperty().get() == ConnectViewModel.Phase.CHECKING;
         boolean isDone = model.phaseProperty().get() == ConnectViewModel.Phase.DONE;
         connect.setDisable(isChecking);
-        list.show(model.resultProperty().get(), isChecking);
+        list.show(model.resultProperty().get(), isChecking, model.usesSsh());
         Nodes.show(list, (isChecking || isDone) && !fields.isWhole());
         Nodes.show(cancelCheck, isChecking);
         Nodes.show(anyway, model.inSpiteOfAll().isPresent());
@@ -228,7 +230,8 @@ public final class ConnectDialog {
                 .get()
                 .ifPresentOrElse(
                         wrong -> {
-                            fields.setWhole(wrong.field() != ConnectForm.Field.ADDRESS);
+                            fields.setWhole(wrong.field() != ConnectForm.Field.ADDRESS
+                                    && wrong.field() != ConnectForm.Field.SSH);
                             problem.setText(texts.get("connect.wrong." + wrong.field(), wrong.details()));
                             Nodes.show(problem, true);
                         },

@@ -49,6 +49,7 @@ final class ConnectFields extends VBox {
     private final TextField key = new TextField();
     private final PasswordField keyPassword = new PasswordField();
     private final CheckBox unchecked = new CheckBox();
+    private final TextField ssh = new TextField();
     private final TextField start = new TextField();
     private final ComboBox<Character> separator = new ComboBox<>();
     private final TextArea mapping = new FormArea();
@@ -77,6 +78,9 @@ final class ConnectFields extends VBox {
         separator.setAccessibleHelp(texts.get("connect.separator.tooltip"));
         keychain.setText(texts.get("connection.keychain"));
         unchecked.setText(texts.get("connect.unchecked"));
+        ssh.setPromptText(texts.get("connect.ssh.prompt"));
+        ssh.setTooltip(new Tooltip(texts.get("connect.ssh.tooltip")));
+        ssh.setAccessibleHelp(texts.get("connect.ssh.tooltip"));
         mapping.setPrefRowCount(2);
         mapping.setPromptText(texts.get("connect.mapping.prompt"));
         VBox details = details();
@@ -87,7 +91,7 @@ final class ConnectFields extends VBox {
                 .subscribe(isOpen -> more.setGraphic(new IconView(isOpen ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT)));
         getChildren()
                 .addAll(
-                        field("connect.address", address),
+                        row(field("connect.address", address), field("connect.ssh", ssh)),
                         remark("connect.hint"),
                         row(
                                 field("connection.name", name),
@@ -109,6 +113,7 @@ final class ConnectFields extends VBox {
                         Map.entry("connection-api", api),
                         Map.entry("connection-keychain", keychain),
                         Map.entry("connect-user", user),
+                        Map.entry("connect-ssh", ssh),
                         Map.entry("connect-password", password),
                         Map.entry("connect-start", start),
                         Map.entry("connect-separator", separator),
@@ -192,6 +197,7 @@ final class ConnectFields extends VBox {
         keychain.setSelected(connection.secrets() == Connection.Secrets.KEYCHAIN);
         address.setText(form.addresses());
         user.setText(form.user());
+        ssh.setText(form.ssh());
         password.setText(form.password());
         ca.setText(form.files().ca());
         certificate.setText(form.files().certificate());
@@ -230,7 +236,8 @@ final class ConnectFields extends VBox {
                                 .filter(choice -> choice.getValue().isSelected())
                                 .map(Map.Entry::getKey)
                                 .collect(Collectors.toSet()),
-                        separator.getValue()));
+                        separator.getValue(),
+                        ssh.getText()));
     }
 
     private HBox cautions() {

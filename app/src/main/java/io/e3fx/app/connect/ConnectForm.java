@@ -3,6 +3,8 @@ package io.e3fx.app.connect;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
@@ -28,6 +30,7 @@ import java.util.Set;
  * @param start the directory to show, or nothing for all
  * @param cautions what was ticked
  * @param separator what separates the names in keys
+ * @param ssh the SSH host, or nothing for a direct connection
  */
 public record ConnectForm(
         String addresses,
@@ -37,7 +40,25 @@ public record ConnectForm(
         String mapping,
         String start,
         Set<WriteCaution> cautions,
-        char separator) {
+        char separator,
+        String ssh) {
+
+    public ConnectForm {
+        ssh = ssh.strip();
+    }
+
+    /** A form without an SSH host. */
+    public ConnectForm(
+            String addresses,
+            String user,
+            String password,
+            Files files,
+            String mapping,
+            String start,
+            Set<WriteCaution> cautions,
+            char separator) {
+        this(addresses, user, password, files, mapping, start, cautions, separator, "");
+    }
 
     /**
      * Files for TLS.
@@ -74,6 +95,7 @@ public record ConnectForm(
         ADDRESS,
         USER,
         TLS,
+        SSH,
         MAPPING
     }
 
@@ -119,7 +141,8 @@ public record ConnectForm(
                 mapping,
                 start,
                 cautions,
-                separator);
+                separator,
+                ssh);
     }
 
     /** Whether a password is missing: who has a name has one. */
@@ -132,7 +155,30 @@ public record ConnectForm(
      *
      * @throws WrongException when a part of it is wrong
      */
+    public ClusterAccess access(SshTunnels tunnels) throws WrongException {
+        if (ssh.isEmpty()) {
+            return direct();
+        }
+        if (!SshHost.isValid(ssh)) {
+            throw new WrongException(Field.SSH, ssh);
+        }
+        return direct().through(tunnels.to(new SshHost(ssh)));
+    }
+
+    /** The same for a form without an SSH host. */
     public ClusterAccess access() throws WrongException {
+        if (!ssh.isEmpty()) {
+            throw new IllegalStateException("the connection needs a tunnel");
+        }
+        return direct();
+    }
+
+    /** Addresses, followed by the SSH host that they are reached from. */
+    String withSshHost(String urls) {
+        return ssh.isEmpty() ? urls : urls + " (ssh " + ssh + ")";
+    }
+
+    private ClusterAccess direct() throws WrongException {
         List<Endpoint> endpoints = endpoints();
         Optional<Credentials> credentials = credentials();
         AddressMap map = parseMapping(mapping);

@@ -6,6 +6,8 @@ import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
+import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.InstantSource;
@@ -32,15 +34,19 @@ public final class ConnectViewModel implements AutoCloseable {
 
     private final Background background;
     private final InstantSource clock;
+    private final SshTunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
     private final ReadOnlyObjectWrapper<Optional<Wrong>> wrong = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
     private int run;
+    private boolean usesSsh;
+    private SshTunnel.Hold tunnel = () -> {};
     private Optional<ClusterAccess> checked = Optional.empty();
 
     /** Nothing was checked yet. */
-    public ConnectViewModel(Background background, InstantSource clock) {
+    public ConnectViewModel(Background background, InstantSource clock, SshTunnels tunnels) {
+        this.tunnels = tunnels;
         this.background = background;
         this.clock = clock;
     }
@@ -64,6 +70,7 @@ public final class ConnectViewModel implements AutoCloseable {
     public void check(ConnectForm form, Consumer<? super ClusterAccess> usable) {
         cancel();
         int mine = ++run;
+        usesSsh = !form.ssh().isEmpty();
         checked = Optional.empty();
         wrong.set(Optional.empty());
         result.set(CheckResult.NOTHING);
@@ -71,9 +78,15 @@ public final class ConnectViewModel implements AutoCloseable {
         running = background.runInterruptibly(() -> checkNow(form, mine), outcome -> finish(outcome, usable));
     }
 
+    /** Whether the last check has an SSH step. */
+    boolean usesSsh() {
+        return usesSsh;
+    }
+
     /** Gives the check up. */
     public void cancel() {
         run++;
+        tunnel.close();
         running.unsubscribe();
         running = Subscription.EMPTY;
         if (phase.get() == Phase.CHECKING) {
@@ -110,7 +123,7 @@ public final class ConnectViewModel implements AutoCloseable {
 
     private Outcome checkNow(ConnectForm form, int mine) throws InterruptedException {
         try {
-            ClusterAccess access = form.access();
+            ClusterAccess access = form.access(tunnels);
             Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, mine));
             return new Outcome(
                     Optional.of(access), new ConnectionCheck(access, clock, progress).run(), Optional.empty());
@@ -131,6 +144,10 @@ public final class ConnectViewModel implements AutoCloseable {
     private void finish(Outcome outcome, Consumer<? super ClusterAccess> usable) {
         checked = outcome.access()
                 .map(access -> outcome.result().api().map(access::with).orElse(access));
+        if (outcome.result().step(CheckStep.SSH).orElse(null) instanceof CheckResult.Step.Passed) {
+            // Correcting a field and checking again needs no second login.
+            checked.ifPresent(access -> tunnel = access.hold());
+        }
         result.set(outcome.result());
         wrong.set(outcome.wrong());
         phase.set(outcome.wrong().isPresent() ? Phase.IDLE : Phase.DONE);

@@ -2,6 +2,7 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.ssh.SshHost;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
 import java.util.Optional;
@@ -76,7 +77,8 @@ public record Connection(
                 ConnectForm.lines(access.addresses().reachable()),
                 typed.start().isRoot() ? "" : typed.start().toString(),
                 access.cautions(),
-                typed.separator());
+                typed.separator(),
+                access.sshHost().map(SshHost::text).orElse(""));
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 

@@ -78,7 +78,11 @@ public final class Connections {
 
     private static List<Object> place(ConnectForm form) {
         return List.of(
-                form.addresses(), form.user(), form.start(), form.cautions().contains(WriteCaution.READ_ONLY));
+                form.addresses(),
+                form.ssh(),
+                form.user(),
+                form.start(),
+                form.cautions().contains(WriteCaution.READ_ONLY));
     }
 
     /** This name, or with a number behind it that makes it new. */

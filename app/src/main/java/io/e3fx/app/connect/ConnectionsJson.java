@@ -8,6 +8,7 @@ import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.formats.Format;
 import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.ssh.SshHost;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.http.JsonObject;
@@ -30,7 +31,7 @@ public final class ConnectionsJson {
     private static final String READ_ONLY = "readOnly";
 
     private static final Set<String> TEXT_FIELDS =
-            Set.of("name", "group", "addresses", "user", "ca", "certificate", "key", "mapping", "start");
+            Set.of("name", "group", "addresses", "user", "ca", "certificate", "key", "mapping", "start", "ssh");
 
     /** The other fields, with their allowed values. */
     private static final Map<String, List<?>> CHOICES = Map.of(
@@ -95,6 +96,10 @@ public final class ConnectionsJson {
                         .collect(Collectors.joining(" | ", field + ": ", "")));
             }
         });
+        String ssh = json.text("ssh").strip();
+        if (!ssh.isEmpty() && !SshHost.isValid(ssh)) {
+            expected.add("ssh: \"[user@]host[:port]\"");
+        }
         if (!unknown.isEmpty()) {
             throw new UnfitFileException(Fault.UNKNOWN_FIELDS, name, String.join(", ", unknown));
         }
@@ -114,6 +119,7 @@ public final class ConnectionsJson {
                 .with("api", connection.api())
                 .with("passwords", connection.secrets())
                 .with("addresses", nonEmpty(form.addresses()))
+                .with("ssh", nonEmpty(form.ssh()))
                 .with("user", nonEmpty(form.user()))
                 .with("ca", nonEmpty(form.files().ca()))
                 .with("certificate", nonEmpty(form.files().certificate()))
@@ -164,9 +170,8 @@ public final class ConnectionsJson {
                         json.text("mapping"),
                         json.text("start"),
                         cautions,
-                        separator.length() == 1 && Key.SEPARATORS.contains(separator)
-                                ? separator.charAt(0)
-                                : Key.SLASH));
+                        separator.length() == 1 && Key.SEPARATORS.contains(separator) ? separator.charAt(0) : Key.SLASH,
+                        json.text("ssh")));
     }
 
     private static List<String> words(Enum<?>[] values) {

@@ -108,7 +108,7 @@ public final class ConnectionsView extends VBox {
                             "connection-kind",
                             "kind-" + connection.kind().name().toLowerCase(Locale.ROOT)));
         }
-        VBox lines = new VBox(name, Nodes.label(first, "connection-address"));
+        VBox lines = new VBox(name, Nodes.label(connection.form().withSshHost(first), "connection-address"));
         HBox words = new HBox(mark(connection.colour()), lines);
         words.setAlignment(Pos.CENTER_LEFT);
         words.getStyleClass().add("connection-words");
@@ -116,7 +116,7 @@ public final class ConnectionsView extends VBox {
         open.setGraphic(words);
         open.setId("connection-" + connection.name());
         open.setAccessibleText(texts.get(
-                "connection.open", connection.name(), connection.form().addresses()));
+                "connection.open", connection.name(), connection.form().withSshHost(addresses)));
         open.getStyleClass().addAll(Styles.FLAT, "connection-open");
         open.setOnAction(_ -> actions.open(connection));
         open.setAlignment(Pos.CENTER_LEFT);

@@ -3,6 +3,7 @@ package io.e3fx.app.connect;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.ssh.SshFailure;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
@@ -25,6 +26,8 @@ final class FindingText {
 
     String say(ConnectionFinding finding) {
         return switch (finding) {
+            case ConnectionFinding.Ssh(SshFailure f) -> f.describe(texts::get);
+            case ConnectionFinding.NotForwarded f -> texts.get("check.notForwarded", f.address());
             case ConnectionFinding.UnknownHost f -> texts.get("check.unknownHost", f.host());
             case ConnectionFinding.Refused f -> texts.get("check.refused", f.address());
             case ConnectionFinding.Silent f -> texts.get("check.silent", f.address());

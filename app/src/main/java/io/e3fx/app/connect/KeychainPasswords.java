@@ -51,7 +51,7 @@ public final class KeychainPasswords {
     }
 
     private static String user(ConnectForm form) {
-        return form.user() + " at " + form.addresses();
+        return form.user() + " at " + form.withSshHost(form.addresses());
     }
 
     private static String key(ConnectForm form) {

@@ -36,7 +36,7 @@ public final class PasswordDialog extends RequestDialog {
         Label sentence = Nodes.label(
                 texts.get(
                         isMissing ? "connection.ask.missing" : "connection.ask.sentence",
-                        connection.form().addresses()),
+                        connection.form().withSshHost(connection.form().addresses())),
                 "dialog-sentence");
         sentence.setWrapText(true);
         sentence.setMinHeight(Label.USE_PREF_SIZE);

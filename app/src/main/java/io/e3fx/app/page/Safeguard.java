@@ -39,7 +39,8 @@ public final class Safeguard {
     /** Creates it; {@link #follow} finds out more once the cluster answers. */
     public Safeguard(ShownCluster cluster, PageContext context, PageHost host) {
         this.writeRule = cluster.session().writeRule();
-        this.address = cluster.session().access().endpoints().getFirst().authority();
+        this.address = cluster.session().access().endpoints().getFirst().authority()
+                + cluster.session().access().sshSuffix();
         this.cluster = cluster;
         this.context = context;
         this.host = host;

@@ -2,7 +2,9 @@ package io.e3fx.app.session;
 
 /** The steps from an address to a cluster that can be used, in their order. */
 public enum CheckStep {
-    /** The host's name leads to an address. */
+    /** The SSH host accepts the login; left out for a direct connection. */
+    SSH,
+    /** The host's name leads to an address; left out with SSH, whose host resolves it. */
     DNS,
     /** Something listens at the port. */
     TCP,

@@ -1,5 +1,7 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -10,6 +12,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Role;
+import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -30,6 +33,7 @@ import javax.net.ssl.SSLContext;
  * @param api which keys are shown
  * @param cautions what the window is careful about
  * @param separator what separates the names in keys of the v3 API, one of {@link Key#SEPARATORS}
+ * @param ssh carries all traffic while it is {@linkplain #hold held}; absent: connections are direct
  */
 public record ClusterAccess(
         List<Endpoint> endpoints,
@@ -39,7 +43,8 @@ public record ClusterAccess(
         Key start,
         ApiVersion api,
         Set<WriteCaution> cautions,
-        char separator) {
+        char separator,
+        Optional<SshTunnel> ssh) {
 
     /** Files for TLS, and what was read from them. */
     public record Tls(
@@ -68,6 +73,19 @@ public record ClusterAccess(
         }
     }
 
+    /** A direct connection. */
+    public ClusterAccess(
+            List<Endpoint> endpoints,
+            Optional<Credentials> credentials,
+            Optional<Tls> tls,
+            AddressMap addresses,
+            Key start,
+            ApiVersion api,
+            Set<WriteCaution> cautions,
+            char separator) {
+        this(endpoints, credentials, tls, addresses, start, api, cautions, separator, Optional.empty());
+    }
+
     /** A connection that shows all keys of the v2 API. */
     public ClusterAccess(
             List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
@@ -81,22 +99,42 @@ public record ClusterAccess(
 
     /** The same with other addresses of the members. */
     public ClusterAccess with(AddressMap other) {
-        return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator, ssh);
+    }
+
+    /** The same through an SSH tunnel. */
+    public ClusterAccess through(SshTunnel tunnel) {
+        return new ClusterAccess(
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, Optional.of(tunnel));
+    }
+
+    /** The SSH host; absent for a direct connection. */
+    public Optional<SshHost> sshHost() {
+        return ssh.map(SshTunnel::host);
+    }
+
+    /** Keeps the SSH tunnel open, if there is one. */
+    public SshTunnel.Hold hold() {
+        return ssh.map(SshTunnel::hold).orElse(() -> {});
+    }
+
+    Optional<Tunnel> tunnel() {
+        return ssh.map(Tunnel.class::cast);
     }
 
     /** The same, starting at another directory. */
     public ClusterAccess startingAt(Key directory) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, directory, api, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh);
     }
 
     /** The same for the keys of this API. */
     public ClusterAccess with(ApiVersion other) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, start, other, cautions, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh);
     }
 
     /** The same with another separator of v3 keys, starting at the root. */
     public ClusterAccess withSeparator(char other) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh);
     }
 
     /**
@@ -105,7 +143,7 @@ public record ClusterAccess(
      */
     public ClusterAccess as(Credentials who, Accounts accounts) {
         Key directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
-        return new ClusterAccess(endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator);
+        return new ClusterAccess(endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator, ssh);
     }
 
     private Key readable(String user, Accounts accounts) {
@@ -129,7 +167,7 @@ public record ClusterAccess(
     public ClusterAccess with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
-        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator, ssh);
     }
 
     /** The start directory; in the v2 API always a path with slashes. */
@@ -162,7 +200,7 @@ public record ClusterAccess(
         String address = endpoints.getFirst().authority();
         String place =
                 start.isRoot() ? address : address + (start.bytes().indexOf(Key.SLASH, 0) == 0 ? "" : "/") + start;
-        return credentials.map(who -> who.user() + "@" + place).orElse(place);
+        return credentials.map(who -> who.user() + "@" + place).orElse(place) + sshSuffix();
     }
 
     /** The endpoints as the settings keep them. */
@@ -170,10 +208,21 @@ public record ClusterAccess(
         return endpoints.stream().map(Endpoint::toString).toList();
     }
 
-    /** Equal for connections that share a tab: the same endpoints, user, start, separator and permission to write. */
+    /** The endpoints as keys of what is stored per address: behind another SSH host, the same URL is another cluster. */
+    public List<String> places() {
+        return endpoints.stream().map(endpoint -> endpoint + sshSuffix()).toList();
+    }
+
+    /** What follows an address to name its SSH host; empty for a direct connection. */
+    public String sshSuffix() {
+        return sshHost().map(host -> " (ssh " + host + ")").orElse("");
+    }
+
+    /** Equal for connections that share a tab: the same endpoints, SSH host, user, start, separator and permission to write. */
     public Object identity() {
         return List.of(
                 endpoints,
+                sshHost(),
                 credentials.map(Credentials::user),
                 start,
                 separator,
@@ -200,7 +249,8 @@ public record ClusterAccess(
 
     /** The options of clients that take answers of any cluster. */
     ClientOptions anyCluster() {
-        ClientOptions options = ClientOptions.defaults().withSeparator(separator);
+        ClientOptions options =
+                ClientOptions.defaults().withSeparator(separator).withTunnel(tunnel());
         if (credentials.isPresent()) {
             options = options.withCredentials(credentials.get());
         }

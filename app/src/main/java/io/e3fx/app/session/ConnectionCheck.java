@@ -1,5 +1,7 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.ClientLimits;
@@ -18,8 +20,6 @@ import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public final class ConnectionCheck {
     private final ClusterAccess access;
     private final Duration stepLimit;
     private final Endpoint endpoint;
-    private final InstantSource clock;
+    private final TlsProbe probe;
     private final Consumer<? super CheckResult> progress;
     private CheckResult result = CheckResult.NOTHING;
     private long beganNanos;
@@ -68,7 +68,7 @@ public final class ConnectionCheck {
         this.stepLimit = stepLimit;
         this.access = access;
         this.endpoint = access.endpoints().getFirst();
-        this.clock = clock;
+        this.probe = new TlsProbe(access, stepLimit, clock);
         this.progress = progress;
     }
 
@@ -78,8 +78,27 @@ public final class ConnectionCheck {
      * @throws InterruptedException when it was given up
      */
     public CheckResult run() throws InterruptedException {
-        Optional<InetAddress> address = resolve();
-        if (address.isEmpty() || !connect(address.get()) || !shakeHands(address.get())) {
+        try (var _ = access.hold()) {
+            return openTunnel() ? checkCluster() : result;
+        }
+    }
+
+    private boolean openTunnel() throws InterruptedException {
+        if (access.ssh().isEmpty()) {
+            tell(CheckStep.SSH, new CheckResult.Step.LeftOut());
+            return true;
+        }
+        begin();
+        SshTunnel tunnel = access.ssh().get();
+        Optional<SshFailure> failure = tunnel.open();
+        return failure.isPresent()
+                ? failed(CheckStep.SSH, new ConnectionFinding.Ssh(failure.get()))
+                : passed(CheckStep.SSH, tunnel.host().text());
+    }
+
+    private CheckResult checkCluster() throws InterruptedException {
+        Optional<String> address = resolve();
+        if (address.isEmpty() || !connect(address.get()) || !shakeHands()) {
             return result;
         }
         try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
@@ -91,42 +110,49 @@ public final class ConnectionCheck {
         return result;
     }
 
-    private Optional<InetAddress> resolve() throws InterruptedException {
+    private Optional<String> resolve() throws InterruptedException {
+        if (access.ssh().isPresent()) {
+            tell(CheckStep.DNS, new CheckResult.Step.LeftOut());
+            return Optional.of(endpoint.host());
+        }
         begin();
         String host = TlsProbe.host(endpoint);
         try {
             InetAddress address = InetAddress.getByName(host);
             passed(CheckStep.DNS, address.getHostAddress());
-            return Optional.of(address);
+            return Optional.of(address.getHostAddress());
         } catch (UnknownHostException _) {
             failed(CheckStep.DNS, new ConnectionFinding.UnknownHost(host));
             return Optional.empty();
         }
     }
 
-    private boolean connect(InetAddress address) throws InterruptedException {
+    private boolean connect(String address) throws InterruptedException {
         begin();
-        String authority = address.getHostAddress() + ":" + endpoint.port();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, endpoint.port()), Math.toIntExact(stepLimit.toMillis()));
+        String authority = address + ":" + endpoint.port();
+        try (var _ = probe.connect(endpoint)) {
             return passed(CheckStep.TCP, authority);
         } catch (SocketTimeoutException _) {
             return failed(CheckStep.TCP, new ConnectionFinding.Silent(authority));
         } catch (ConnectException _) {
-            return failed(CheckStep.TCP, new ConnectionFinding.Refused(authority));
+            return failed(
+                    CheckStep.TCP,
+                    access.ssh().isPresent()
+                            ? new ConnectionFinding.NotForwarded(authority)
+                            : new ConnectionFinding.Refused(authority));
         } catch (IOException _) {
             return failed(CheckStep.TCP, new ConnectionFinding.Silent(authority));
         }
     }
 
-    private boolean shakeHands(InetAddress address) throws InterruptedException {
+    private boolean shakeHands() throws InterruptedException {
         if (!endpoint.isSecure()) {
             tell(CheckStep.TLS, new CheckResult.Step.LeftOut());
             return true;
         }
         begin();
-        TlsProbe probe = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
-        return switch (probe.probe(endpoint, address)) {
+
+        return switch (probe.probe(endpoint)) {
             case TlsProbe.Outcome.Trusted trusted -> passed(CheckStep.TLS, trusted.issuer());
             case TlsProbe.Outcome.Not not -> failed(CheckStep.TLS, not.finding());
         };
@@ -184,23 +210,18 @@ public final class ConnectionCheck {
 
     private boolean speaksTls() {
         Endpoint secure = Endpoint.parse("https://" + endpoint.host() + ":" + endpoint.port());
-        TlsProbe probe = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), stepLimit, clock);
-        try {
-            InetAddress address = InetAddress.getByName(TlsProbe.host(endpoint));
-            return switch (probe.probe(secure, address)) {
-                case TlsProbe.Outcome.Trusted _ -> true;
-                case TlsProbe.Outcome.Not not ->
-                    switch (not.finding()) {
-                        case ConnectionFinding.Expired _,
-                                ConnectionFinding.OtherName _,
-                                ConnectionFinding.Untrusted _,
-                                ConnectionFinding.ClientCertificate _ -> true;
-                        default -> false;
-                    };
-            };
-        } catch (UnknownHostException _) {
-            return false;
-        }
+
+        return switch (probe.probe(secure)) {
+            case TlsProbe.Outcome.Trusted _ -> true;
+            case TlsProbe.Outcome.Not not ->
+                switch (not.finding()) {
+                    case ConnectionFinding.Expired _,
+                            ConnectionFinding.OtherName _,
+                            ConnectionFinding.Untrusted _,
+                            ConnectionFinding.ClientCertificate _ -> true;
+                    default -> false;
+                };
+        };
     }
 
     private boolean keys(V2Client client, String version) throws InterruptedException {

@@ -1,11 +1,18 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.Instant;
 import java.util.List;
 
 /** What is wrong with a step of a {@link ConnectionCheck}, by what can be done about it. Immutable. */
 public sealed interface ConnectionFinding {
+
+    /** The SSH tunnel could not be opened. */
+    record Ssh(SshFailure failure) implements ConnectionFinding {}
+
+    /** The SSH host cannot connect to this address, or does not allow forwarding. */
+    record NotForwarded(String address) implements ConnectionFinding {}
 
     /** No address has this name. */
     record UnknownHost(String host) implements ConnectionFinding {}

@@ -95,7 +95,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
             Optional<Endpoint> secure = member.clientUrl()
                     .filter(url -> "https".equals(url.getScheme()) && url.getPort() > 0)
                     .map(Endpoint::new);
-            TlsProbe tls = new TlsProbe(access.tls().map(ClusterAccess.Tls::context), TIMEOUT, clock);
+            TlsProbe tls = new TlsProbe(access, TIMEOUT, clock);
             MemberFacts facts = new MemberFacts(read(member), secure.flatMap(tls::validity));
             store(
                     member,
@@ -119,6 +119,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     OptionalLong readMetrics(Endpoint member) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientOptions options = ClientOptions.defaults()
+                .withTunnel(access.tunnel())
                 .withListener(listener)
                 .withLimits(new ClientLimits(
                         usual.connectTimeout(),

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
@@ -48,6 +49,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final MemberPoll poll;
     private final EtcdWriteProbe writeProbe;
     private final MemberProbes probes;
+    private final SshTunnel.Hold tunnel;
 
     /**
      * Creates it; {@link #start()} connects. The session calls the listeners on threads of its own.
@@ -104,6 +106,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         Consumer<ClusterView> probing = probes::refresh;
         this.poll = new MemberPoll(
                 pollClient, access, watch, executor, clock, probing.andThen(members), standings.andThen(this::use));
+        this.tunnel = access.hold();
     }
 
     @Override
@@ -113,7 +116,9 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** The stored ID of one of this cluster's keyspaces. */
     Optional<String> clusterId(ApiVersion api) {
-        return cluster.id().map(id -> api == ApiVersion.V2 ? id : id + "-" + api);
+        // Clusters that were started with the same flags have the same ID, also on different hosts.
+        String host = access.sshHost().map(ssh -> "-" + ssh.digest()).orElse("");
+        return cluster.id().map(id -> api == ApiVersion.V2 ? id + host : id + host + "-" + api);
     }
 
     /** The endpoints that are in use. */
@@ -275,5 +280,6 @@ public final class Session implements KeyspaceSession, RawRequests {
         pollClient.close();
         client.close();
         http.close();
+        tunnel.close();
     }
 }

@@ -1,9 +1,9 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -34,17 +34,19 @@ final class TlsProbe {
     private static final int REFUSAL_MILLIS = 150;
 
     private final Optional<SSLContext> context;
+    private final Optional<Tunnel> tunnel;
     private final Duration limit;
     private final InstantSource clock;
 
     /**
      * A probe.
      *
-     * @param context what is trusted and shown; absent: Java's own
+     * @param access has the certificates and the tunnel
      * @param limit for each wait
      */
-    TlsProbe(Optional<SSLContext> context, Duration limit, InstantSource clock) {
-        this.context = context;
+    TlsProbe(ClusterAccess access, Duration limit, InstantSource clock) {
+        this.context = access.tls().map(ClusterAccess.Tls::context);
+        this.tunnel = access.tunnel();
         this.limit = limit;
         this.clock = clock;
     }
@@ -59,30 +61,45 @@ final class TlsProbe {
     }
 
     /** Shakes hands as the client will. */
-    Outcome probe(Endpoint endpoint, InetAddress address) {
+    Outcome probe(Endpoint endpoint) {
         String host = host(endpoint);
         try {
             SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
-            X509Certificate certificate = handshake(used, endpoint, address, true);
+            X509Certificate certificate = handshake(used, endpoint, true);
             return new Outcome.Trusted(
                     issuer(certificate), certificate.getNotAfter().toInstant());
         } catch (IOException | GeneralSecurityException failure) {
-            return new Outcome.Not(finding(endpoint, address, host, failure));
+            return new Outcome.Not(finding(endpoint, host, failure));
         }
     }
 
     /** The validity of a server's certificate, even of an expired one; absent if no handshake succeeds. */
     Optional<Validity> validity(Endpoint endpoint) {
         try {
-            InetAddress address = InetAddress.getByName(host(endpoint));
+
             try {
                 SSLContext used = context.isPresent() ? context.get() : SSLContext.getDefault();
-                return Optional.of(Validity.of(handshake(used, endpoint, address, false)));
+                return Optional.of(Validity.of(handshake(used, endpoint, false)));
             } catch (SSLException _) {
-                return Optional.of(Validity.of(handshake(trustingAll(), endpoint, address, false)));
+                return Optional.of(Validity.of(handshake(trustingAll(), endpoint, false)));
             }
         } catch (IOException | GeneralSecurityException _) {
             return Optional.empty();
+        }
+    }
+
+    /** Opens a TCP connection by the route that the clients take. */
+    Socket connect(Endpoint endpoint) throws IOException {
+        if (tunnel.isPresent()) {
+            return tunnel.get().connect(endpoint, limit);
+        }
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(host(endpoint), endpoint.port()), Math.toIntExact(limit.toMillis()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
         }
     }
 
@@ -92,10 +109,10 @@ final class TlsProbe {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    private ConnectionFinding finding(Endpoint endpoint, InetAddress address, String host, Exception failure) {
+    private ConnectionFinding finding(Endpoint endpoint, String host, Exception failure) {
         String authority = endpoint.authority();
         if (failure instanceof SocketTimeoutException) {
-            return speaksPlain(endpoint, address)
+            return speaksPlain(endpoint)
                     ? new ConnectionFinding.PlainServer(authority)
                     : new ConnectionFinding.Silent(authority);
         }
@@ -109,17 +126,17 @@ final class TlsProbe {
             return new ConnectionFinding.ClientCertificate();
         }
         try {
-            return finding(host, handshake(trustingAll(), endpoint, address, false), message);
+            return finding(host, handshake(trustingAll(), endpoint, false), message);
         } catch (IOException _) {
             return new ConnectionFinding.NoTls(message);
         }
     }
 
     /** Some servers take a greeting of TLS for the beginning of a line, and wait for its end. */
-    private boolean speaksPlain(Endpoint endpoint, InetAddress address) {
+    private boolean speaksPlain(Endpoint endpoint) {
         int millis = Math.toIntExact(limit.toMillis());
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(address, endpoint.port()), millis);
+        try (Socket plain = connect(endpoint)) {
+
             plain.setSoTimeout(millis);
             plain.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] answer = plain.getInputStream().readNBytes(HTTP.length());
@@ -147,13 +164,12 @@ final class TlsProbe {
                 : new ConnectionFinding.NoTls(message);
     }
 
-    private X509Certificate handshake(SSLContext used, Endpoint endpoint, InetAddress address, boolean checksName)
-            throws IOException {
+    private X509Certificate handshake(SSLContext used, Endpoint endpoint, boolean checksName) throws IOException {
         int millis = Math.toIntExact(limit.toMillis());
         String host = host(endpoint);
         int port = endpoint.port();
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(address, port), millis);
+        try (Socket plain = connect(endpoint)) {
+
             plain.setSoTimeout(millis);
             try (SSLSocket socket = (SSLSocket) used.getSocketFactory().createSocket(plain, host, port, true)) {
                 if (checksName) {

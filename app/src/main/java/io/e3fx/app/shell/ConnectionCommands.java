@@ -7,12 +7,15 @@ import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.connect.PasswordDialog;
+import io.e3fx.app.connect.SshPromptDialog;
 import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.ApiSearch;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.SshTunnels;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +33,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final SettingsStore memory;
     private final PageContext context;
     private final BiConsumer<ClusterAccess, Connection> show;
+    private final SshTunnels tunnels;
     private final KeychainPasswords passwords = new KeychainPasswords();
 
     /**
@@ -43,6 +47,13 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.memory = memory;
         this.context = context;
         this.show = show;
+        this.tunnels = new SshTunnels(
+                SshPromptDialog.handler(host::window, context.background().mailbox(), context.texts()));
+    }
+
+    /** Stops all SSH tunnels. */
+    void close() {
+        tunnels.close();
     }
 
     void open(ClusterAccess access) {
@@ -73,12 +84,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     public void open(Connection connection) {
         fill(
                 connection,
-                filled -> filled.ifPresent(ready -> context.background()
-                        .runInterruptibly(
-                                () -> search(ready),
-                                found -> found.ifPresentOrElse(
-                                        access -> show.accept(access, ready),
-                                        () -> dialog(nameOf(connection)).showAndCheck(ready)))));
+                filled -> filled.ifPresent(
+                        ready -> context.background().runInterruptibly(() -> search(ready), Runnable::run)));
     }
 
     /** Shows the pages of the last time again, one after the other, whether their clusters answer or not. */
@@ -203,19 +210,34 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 : connection;
     }
 
-    /** What it takes to connect, with the API that it is best shown by; absent when there is no connection. */
-    private static Optional<ClusterAccess> search(Connection connection) throws InterruptedException {
-        Optional<ClusterAccess> access = access(connection);
-        return access.isPresent()
-                ? ApiSearch.of(access.get())
-                        .map(api -> access.get().with(connection.api().orElse(api)))
-                : Optional.empty();
+    /** Connects and finds the API to show. Returns what to do next on the FX thread. */
+    private Runnable search(Connection connection) throws InterruptedException {
+        Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
+        ClusterAccess access = access(connection).orElse(null);
+        if (access == null) {
+            return check;
+        }
+        try (var _ = access.hold()) {
+            Optional<SshFailure> failure =
+                    access.ssh().isPresent() ? access.ssh().get().open() : Optional.empty();
+            if (failure.isPresent()) {
+                // A check would repeat the login and its prompts.
+                return () -> host.warn(
+                        failure.get().describe(this::text),
+                        text("connect.options"),
+                        () -> dialog(nameOf(connection)).show(connection));
+            }
+            return ApiSearch.of(access)
+                    .map(api -> access.with(connection.api().orElse(api)))
+                    .<Runnable>map(found -> () -> show.accept(found, connection))
+                    .orElse(check);
+        }
     }
 
     /** Absent when its files can't be read, or something else in it is wrong. */
-    private static Optional<ClusterAccess> access(Connection connection) {
+    private Optional<ClusterAccess> access(Connection connection) {
         try {
-            ClusterAccess access = connection.form().access();
+            ClusterAccess access = connection.form().access(tunnels);
             return Optional.of(connection.api().map(access::with).orElse(access));
         } catch (ConnectForm.WrongException _) {
             return Optional.empty();
@@ -238,6 +260,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 host.window(),
                 context.background(),
                 context.clock(),
+                tunnels,
                 context.texts(),
                 context.sentences(),
                 new ConnectDialog.Actions() {

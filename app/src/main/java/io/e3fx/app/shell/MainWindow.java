@@ -180,12 +180,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     private void openRemote(ClusterAccess found, Connection from) {
         ClusterAccess access = from.api().isPresent() ? found : memory.asLeft(found);
-        if (from.name().isEmpty()) {
+        // A recent address is opened directly.
+        if (from.name().isEmpty() && access.ssh().isEmpty()) {
             memory.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(memory.settings().clusters().recent());
         }
         if (access.cautions().contains(WriteCaution.PRODUCTION)) {
-            memory.markProduction(access.addressTexts());
+            memory.markProduction(access.places());
         }
         tabs.open(
                 from.name().isEmpty() ? access.title() : from.name(),
@@ -334,6 +335,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         workspace().ifPresent(shown -> memory.remember(shown.dividers()));
         subscriptions.close();
         tabs.close();
+        connections.close();
         welcome.close();
     }
 

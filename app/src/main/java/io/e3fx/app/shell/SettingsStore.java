@@ -121,14 +121,12 @@ public final class SettingsStore {
 
     /** Stores the keyspace that the user selected. */
     void rememberKeyspace(ClusterAccess access) {
-        change(settings.with(
-                settings.clusters().withKeyspace(access.addressTexts().getFirst(), access.api())));
+        change(settings.with(settings.clusters().withKeyspace(access.places().getFirst(), access.api())));
     }
 
     /** The same connection, on v2 if the user left the cluster there. */
     ClusterAccess asLeft(ClusterAccess access) {
-        boolean isV2 =
-                settings.clusters().leftOnV2().contains(access.addressTexts().getFirst());
+        boolean isV2 = settings.clusters().leftOnV2().contains(access.places().getFirst());
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
 

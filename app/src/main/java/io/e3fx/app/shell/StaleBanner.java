@@ -8,6 +8,7 @@ import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.Problem;
+import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import javafx.scene.control.Button;
 final class StaleBanner {
 
     private final Banner banner = new Banner();
+    private final Optional<SshTunnel> tunnel;
     private final MemberActions members;
     private final PageContext context;
     private final Button start;
@@ -30,6 +32,7 @@ final class StaleBanner {
     /**
      * A banner that is hidden.
      *
+     * @param tunnel the connection's SSH tunnel, whose failure is the cause to show
      * @param members starts the cluster if it was stopped here
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
@@ -37,16 +40,21 @@ final class StaleBanner {
      * @param refresh reloads the directories
      */
     StaleBanner(
+            Optional<SshTunnel> tunnel,
             MemberActions members,
             Runnable reconnect,
             Runnable showOther,
             Runnable signIn,
             Runnable refresh,
             PageContext context) {
+        this.tunnel = tunnel;
         this.members = members;
         this.context = context;
         this.start = small(Icon.START, "stale.start", members::startAll);
-        this.retry = small(Icon.RESTART, "stale.retry", reconnect);
+        this.retry = small(Icon.RESTART, "stale.retry", () -> {
+            tunnel.ifPresent(SshTunnel::retry);
+            reconnect.run();
+        });
         this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
         this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
         this.refresh = small(Icon.REFRESH, "stale.refresh", refresh);
@@ -68,7 +76,10 @@ final class StaleBanner {
         }
         Optional<Problem> problem = now.problem();
         boolean isOther = now.isOfOtherCluster();
-        String sentence = problem.map(context.sentences()).orElse("");
+        String sentence = tunnel.flatMap(SshTunnel::failure)
+                .map(failure -> failure.describe(context.texts()::get))
+                .or(() -> problem.map(context.sentences()))
+                .orElse("");
         if (members.isStopped()) {
             say("stale.stopped", isOther ? sentence : "", start);
         } else if (problem.filter(Problem::needsLogin).isPresent()) {

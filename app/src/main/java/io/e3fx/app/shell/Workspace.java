@@ -100,6 +100,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
         stale = new StaleBanner(
+                cluster.session().access().ssh(),
                 cluster.memberActions(),
                 cluster.session()::reconnect,
                 host::showOtherCluster,
@@ -407,7 +408,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private List<String> addresses() {
-        return cluster.session().access().addressTexts();
+        return cluster.session().access().places();
     }
 
     /** The same key leads into the tools and out again. */

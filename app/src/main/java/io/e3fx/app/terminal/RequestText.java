@@ -2,6 +2,7 @@ package io.e3fx.app.terminal;
 
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.Secrets;
+import io.e3fx.app.ssh.SshHost;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
@@ -24,8 +25,9 @@ import java.util.stream.Stream;
  * @param endpoint who is asked
  * @param user who asks; absent: nobody
  * @param tls the files that TLS needs; absent: what the program trusts by itself
+ * @param ssh the host that the lines must run on, which a comment before them says; absent: this one
  */
-public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
+public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh) {
 
     /** For whom a request can be written. */
     public enum Program {
@@ -38,6 +40,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     private static final String FORM_TYPE = "Content-Type:application/x-www-form-urlencoded";
     private static final char NUL = '\0';
 
+    /** To a cluster that is reached directly. */
+    public RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
+        this(endpoint, user, tls, Optional.empty());
+    }
+
     /** To a cluster that asks for nobody's name. */
     public RequestText(Endpoint endpoint) {
         this(endpoint, Optional.empty(), Optional.empty());
@@ -48,7 +55,8 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         return new RequestText(
                 endpoint,
                 access.credentials().map(Credentials::user),
-                access.tls().map(ClusterAccess.Tls::files));
+                access.tls().map(ClusterAccess.Tls::files),
+                access.sshHost());
     }
 
     /** As a line for this program; absent when it has no command for the request. */
@@ -61,7 +69,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     /** For curl. */
-    public String curl(RawRequest plain) {
+    public String curl(RawRequest request) {
+        return where() + curlLine(request);
+    }
+
+    private String curlLine(RawRequest plain) {
         RawRequest request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("curl", "-L"));
         words.add(url(request));
@@ -96,7 +108,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     /** For HTTPie. */
-    public String httpie(RawRequest plain) {
+    public String httpie(RawRequest request) {
+        return where() + httpieLine(request);
+    }
+
+    private String httpieLine(RawRequest plain) {
         RawRequest request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("http"));
         boolean isV3 = isV3(request);
@@ -136,6 +152,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
 
     /** For etcdctl, as of the API of the request; absent when that has no command for it. */
     public Optional<String> etcdctl(RawRequest request) {
+        return etcdctlLine(request).map(line -> where() + line);
+    }
+
+    private Optional<String> etcdctlLine(RawRequest request) {
         if (isV3(request)) {
             List<String> words = new ArrayList<>(List.of("etcdctl"));
             words.addAll(List.of("--endpoints", endpoint.toString()));
@@ -154,6 +174,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                     words.addAll(command);
                     return "ETCDCTL_API=2 " + line(words);
                 });
+    }
+
+    private String where() {
+        String files = tlsFiles("", "", "").isEmpty() ? "" : ", with the paths of the TLS files there";
+        return ssh.map(host -> "# Run on the SSH host " + host + files + "\n").orElse("");
     }
 
     private String url(RawRequest request) {

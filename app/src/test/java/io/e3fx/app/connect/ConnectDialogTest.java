@@ -11,6 +11,9 @@ import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshPrompt;
+import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.net.InetAddress;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -48,16 +52,19 @@ class ConnectDialogTest {
     private final List<ClusterAccess> opened = new ArrayList<>();
     private final List<Connection> saved = new ArrayList<>();
     private ConnectDialog dialog;
+    private SshPrompt.Handler prompts;
 
     @Start
     void start(Stage stage) {
         stage.setScene(new Scene(new StackPane(), 800, 600));
         stage.show();
         Texts texts = Texts.load();
+        prompts = SshPromptDialog.handler(() -> stage, FxMailbox.onPulse(), texts);
         dialog = new ConnectDialog(
                 stage,
                 new Background(executor, FxMailbox.onPulse()),
                 InstantSource.system(),
+                new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
                 new ProblemTexts(texts::get),
                 new ConnectDialog.Actions() {
@@ -91,7 +98,34 @@ class ConnectDialogTest {
         assertThat(robot.lookup("#check-VERSION").query().getStyleClass()).contains("step-waiting");
         assertThat(robot.lookup("#check-anyway").query().isVisible()).isFalse();
         assertThat(opened).isEmpty();
-        assertThat(robot.lookup(".check-step").queryAll()).hasSize(CheckStep.values().length);
+        assertThat(robot.lookup(".check-step").queryAll())
+                .as("all steps but SSH")
+                .hasSize(CheckStep.values().length - 1);
+    }
+
+    @Test
+    void aConnectionThroughSshHasAnSshStep(FxRobot robot) throws Exception {
+        robot.interact(() -> dialog.showAndCheck(Connection.of(SshConnectionTest.form("bastion"))));
+        await(() -> robot.lookup("#check-SSH").query().getStyleClass().contains("step-failed"));
+        assertThat(robot.lookup("#check-SSH").query().getAccessibleText()).contains("failed", "bastion");
+    }
+
+    @Test
+    void aHostKeyIsTrustedByItsButtonAndNotByEnter(FxRobot robot) throws Exception {
+        String text = """
+The authenticity of host 'bastion (10.0.0.1)' can't be established.
+ED25519 key fingerprint is SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s.
+This key is not known by any other names.
+Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
+        Future<Optional<String>> reply =
+                executor.submit(() -> prompts.ask(new SshPrompt(new SshHost("bastion"), text)));
+        await(() -> robot.lookup("#ssh-host-key").tryQuery().isPresent());
+        assertThat(robot.lookup("#ssh-host-key").queryAs(TextArea.class).getText())
+                .contains("SHA256:uNiV");
+        robot.push(KeyCode.ENTER);
+        assertThat(reply).isNotDone();
+        robot.clickOn("#dialog-action");
+        assertThat(reply.get(30, TimeUnit.SECONDS)).contains(SshPrompt.YES);
     }
 
     @Test

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
  * @param cluster the only cluster that may answer; absent: any
  * @param writing whether something may be changed
  * @param separator what separates the names in keys of the v3 API
+ * @param tunnel carries all connections; absent: they are direct
  */
 public record ClientOptions(
         ClientLimits limits,
@@ -25,7 +26,8 @@ public record ClientOptions(
         RequestListener listener,
         Optional<ClusterIdentity> cluster,
         WriteRule writing,
-        char separator) {
+        char separator,
+        Optional<Tunnel> tunnel) {
 
     /** The usual limits, no credentials, Java's own trust, no listener, any cluster, writes allowed, slashes. */
     public static ClientOptions defaults() {
@@ -37,49 +39,65 @@ public record ClientOptions(
                 RequestListener.NONE,
                 Optional.empty(),
                 WriteRule.ALLOWED,
-                '/');
+                '/',
+                Optional.empty());
     }
 
     /** The same with other limits. */
     public ClientOptions withLimits(ClientLimits other) {
-        return new ClientOptions(other, credentials, tls, certificateUser, listener, cluster, writing, separator);
+        return new ClientOptions(
+                other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel);
     }
 
     /** The same, asking as this user. */
     public ClientOptions withCredentials(Credentials user) {
         return new ClientOptions(
-                limits, Optional.of(user), tls, certificateUser, listener, cluster, writing, separator);
+                limits, Optional.of(user), tls, certificateUser, listener, cluster, writing, separator, tunnel);
     }
 
     /** The same with this TLS. */
     public ClientOptions withTls(SSLContext context) {
         return new ClientOptions(
-                limits, credentials, Optional.of(context), certificateUser, listener, cluster, writing, separator);
+                limits,
+                credentials,
+                Optional.of(context),
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel);
     }
 
     /** The same with the common name of the client certificate. */
     public ClientOptions withCertificateUser(Optional<String> name) {
-        return new ClientOptions(limits, credentials, tls, name, listener, cluster, writing, separator);
+        return new ClientOptions(limits, credentials, tls, name, listener, cluster, writing, separator, tunnel);
     }
 
     /** The same with another listener. */
     public ClientOptions withListener(RequestListener other) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, other, cluster, writing, separator);
+        return new ClientOptions(limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel);
     }
 
     /** The same for a connection to one cluster. */
     public ClientOptions withCluster(ClusterIdentity identity) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, Optional.of(identity), writing, separator);
+                limits, credentials, tls, certificateUser, listener, Optional.of(identity), writing, separator, tunnel);
     }
 
     /** The same for a connection over which this rule decides what may be written. */
     public ClientOptions withWriting(WriteRule rule) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, rule, separator);
+        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel);
+    }
+
+    /** The same through this tunnel, or directly. */
+    public ClientOptions withTunnel(Optional<Tunnel> other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other);
     }
 
     /** The same with another separator of names. */
     public ClientOptions withSeparator(char other) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, writing, other);
+        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel);
     }
 }

@@ -48,6 +48,7 @@ public final class Transport implements AutoCloseable {
     private final ClientLimits limits;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpClient http;
+    private final Optional<TunnelProxy> proxy;
 
     /** Creates it with the user of the options. */
     public Transport(ClientOptions options) {
@@ -65,6 +66,8 @@ public final class Transport implements AutoCloseable {
                 .connectTimeout(limits.connectTimeout())
                 .executor(executor);
         options.tls().ifPresent(builder::sslContext);
+        this.proxy = options.tunnel().map(tunnel -> new TunnelProxy(tunnel, limits.connectTimeout()));
+        proxy.ifPresent(builder::proxy);
         this.http = builder.build();
     }
 
@@ -125,7 +128,14 @@ public final class Transport implements AutoCloseable {
     private HttpResponse<BodyStream> await(HttpRequest request) throws IOException, InterruptedException {
         CompletableFuture<HttpResponse<BodyStream>> answer = begin(request);
         try {
-            return answer.get(limits.answerTimeout().toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<BodyStream> response =
+                    answer.get(limits.answerTimeout().toNanos(), TimeUnit.NANOSECONDS);
+            Optional<String> failure = proxy.flatMap(own -> own.failure(response));
+            if (failure.isPresent()) {
+                response.body().close();
+                throw new NotSentException(failure.get(), new ConnectException(failure.get()));
+            }
+            return response;
         } catch (InterruptedException e) {
             abandon(answer);
             throw e;
@@ -135,6 +145,9 @@ public final class Transport implements AutoCloseable {
                     "no response within " + limits.answerTimeout().toMillis() + " ms", e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
+            if (proxy.isPresent() && TunnelProxy.isRejectedConnect(cause)) {
+                throw new NotSentException("not reachable through the tunnel", cause);
+            }
             if (cause instanceof ConnectException
                     || cause instanceof HttpConnectTimeoutException
                     || cause instanceof SSLHandshakeException) {
@@ -163,9 +176,13 @@ public final class Transport implements AutoCloseable {
     }
 
     /** The same endpoint, by its address where its name has an underscore: clients in Java know no such names. */
-    public static Endpoint reachable(Endpoint endpoint) throws NotSentException {
+    public static Endpoint reachable(Endpoint endpoint, ClientOptions options) throws NotSentException {
         if (endpoint.uri().getHost() != null) {
             return endpoint;
+        }
+        if (options.tunnel().isPresent()) {
+            String reason = "a host name with an underscore cannot be used through a tunnel; use its IP address";
+            throw new NotSentException(reason, new ConnectException(reason));
         }
         try {
             InetAddress address = InetAddress.getByName(endpoint.host());
@@ -185,6 +202,7 @@ public final class Transport implements AutoCloseable {
     public void close() {
         http.shutdownNow();
         executor.shutdownNow();
+        proxy.ifPresent(TunnelProxy::close);
     }
 
     private static void abandon(CompletableFuture<HttpResponse<BodyStream>> answer) {
@@ -202,9 +220,13 @@ public final class Transport implements AutoCloseable {
                                 .map(HttpRequest.BodyPublishers::ofString)
                                 .orElse(HttpRequest.BodyPublishers.noBody()));
         if (url.getHost() == null) {
-            builder.uri(URI.create(reachable(endpoint) + request.target())).header(HOST, endpoint.authority());
+            builder.uri(URI.create(reachable(endpoint, options) + request.target()))
+                    .header(HOST, endpoint.authority());
         } else {
             builder.uri(url);
+        }
+        if (proxy.isPresent()) {
+            proxy.get().prepare(endpoint);
         }
         request.body().ifPresent(b -> builder.header("Content-Type", b.contentType()));
         authorization.ifPresent(value -> builder.header("Authorization", value));

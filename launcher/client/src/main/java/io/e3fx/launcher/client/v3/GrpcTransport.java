@@ -9,6 +9,8 @@ import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.NoAnswerException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.RequestListener;
+import io.e3fx.launcher.client.Tunnel;
+import io.e3fx.launcher.client.http.Relay;
 import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MessageJson;
@@ -37,6 +39,8 @@ import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http2.client.HTTP2Client;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.HostPort;
+import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -86,11 +90,26 @@ final class GrpcTransport implements V3Transport {
         http.setIdleTimeout(limits.idleTimeout().toMillis());
         http.setExecutor(threads);
         http.setFollowRedirects(false);
+        options.tunnel().ifPresent(tunnel -> http.setSocketAddressResolver(through(tunnel, limits.connectTimeout())));
         try {
             http.start();
         } catch (Exception e) {
             throw new IllegalStateException("cannot start the client", e);
         }
+    }
+
+    /** Jetty resolves the host for each new connection, which then goes to a relay of its own. */
+    private static SocketAddressResolver through(Tunnel tunnel, Duration timeout) {
+        return (host, port, _, promise) -> Thread.ofVirtual()
+                .name("tunnel-connect")
+                .start(() -> {
+                    try {
+                        Endpoint member = Endpoint.parse(HostPort.normalizeHost(host) + ":" + port);
+                        promise.succeeded(List.of(Relay.once(tunnel, member, timeout)));
+                    } catch (ConnectException e) {
+                        promise.failed(e);
+                    }
+                });
     }
 
     private GrpcTransport(GrpcTransport origin, ClientLimits limits) {
@@ -172,7 +191,7 @@ final class GrpcTransport implements V3Transport {
                 boolean isLast = idleTimeout.isPositive() && i == questions.size() - 1;
                 content.write(isLast, framed(questions.get(i)), Callback.NOOP);
             }
-            Request request = http.newRequest(URI.create(Transport.reachable(endpoint) + rpc.path()))
+            Request request = http.newRequest(URI.create(Transport.reachable(endpoint, options) + rpc.path()))
                     .method(HttpMethod.POST)
                     .idleTimeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
                     .headers(fields -> {

@@ -1,0 +1,82 @@
+package io.e3fx.app.ssh;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The {@code SSH_ASKPASS} program of one ssh and its jump hosts, in a private directory. It writes the prompt to a file,
+ * signals that on ssh's standard error, and reads the reply from a FIFO, so no secret reaches the disk. Needs POSIX.
+ */
+final class Askpass implements AutoCloseable {
+
+    private static final String SCRIPT = """
+            #!/bin/sh
+            [ "$SSH_ASKPASS_PROMPT" = none ] && exit
+            directory=${0%/*}
+            printf %s "$1" > "$directory/prompt"
+            printf '\\n%s\\n' "${directory##*/}" >&2
+            IFS= read -r reply < "$directory/reply" && printf '%s\\n' "$reply"
+            """;
+
+    private final Path directory;
+    private final RandomAccessFile replies;
+
+    Askpass() throws IOException, InterruptedException {
+        directory = Files.createTempDirectory("e3fx-ssh-").toAbsolutePath();
+        try {
+            Path script = Files.writeString(directory.resolve("askpass"), SCRIPT);
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+            Path fifo = directory.resolve("reply");
+            if (new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor() != 0) {
+                throw new IOException("cannot create " + fifo);
+            }
+            // Opening a FIFO only for writing would block.
+            replies = new RandomAccessFile(fifo.toFile(), "rw");
+        } catch (IOException | InterruptedException e) {
+            delete();
+            throw e;
+        }
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    Map<String, String> environment() {
+        return Map.of("SSH_ASKPASS", directory.resolve("askpass").toString(), "SSH_ASKPASS_REQUIRE", "force");
+    }
+
+    /** Whether this line of ssh's output announces a prompt. */
+    boolean isSignal(String line) {
+        return line.equals(String.valueOf(directory.getFileName()));
+    }
+
+    String prompt() throws IOException {
+        return new String(Files.readAllBytes(directory.resolve("prompt")), StandardCharsets.UTF_8);
+    }
+
+    void reply(String text) throws IOException {
+        // ssh reads at most 1023 bytes, and a full FIFO would block.
+        String line = text.lines().findFirst().orElse("");
+        replies.write((line.substring(0, Math.min(line.length(), 1023)) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() throws IOException {
+        replies.close();
+        delete();
+    }
+
+    private void delete() throws IOException {
+        for (String name : List.of("askpass", "prompt", "reply")) {
+            Files.deleteIfExists(directory.resolve(name));
+        }
+        Files.deleteIfExists(directory);
+    }
+}

@@ -1,0 +1,189 @@
+package io.e3fx.app.ssh;
+
+import io.e3fx.app.ssh.SshFailure.Kind;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** One {@code ssh -N -D} process, from its start to its exit. Used once, by one thread; interruption stops the process. */
+final class SshAttempt {
+
+    /** Not ssh's ConnectTimeout, which would keep running while the user answers the prompt of a jump host. */
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final int MAX_LINES = 20;
+
+    /** Stops ssh when the app's end of the pipe closes, even after SIGKILL: {@code ssh -N} ignores its input. */
+    private static final String WATCHDOG = "trap '' INT HUP; read -r line; kill \"$1\"; rm -r \"$2\"";
+
+    private final List<String> program;
+    private final SshHost host;
+    private final SshPrompt.Handler prompts;
+    private final Consumer<InetSocketAddress> onReady;
+    private final String readyLine = "ready-" + UUID.randomUUID();
+
+    /** The output of ssh; an absent line is its end. */
+    private final BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>();
+
+    private final List<String> lastLines = new ArrayList<>();
+    private boolean hasPrompted;
+    private boolean isReady;
+
+    /** {@code onReady} receives the address of the SOCKS proxy after the login. */
+    SshAttempt(List<String> program, SshHost host, SshPrompt.Handler prompts, Consumer<InetSocketAddress> onReady) {
+        this.program = program;
+        this.host = host;
+        this.prompts = prompts;
+        this.onReady = onReady;
+    }
+
+    /** Whether the user was prompted and the login failed all the same. */
+    boolean hasPromptedInVain() {
+        return hasPrompted && !isReady;
+    }
+
+    /** Blocks for as long as the tunnel is up. */
+    SshFailure run() throws InterruptedException {
+        try {
+            if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
+                return run(Optional.empty());
+            }
+            try (Askpass askpass = new Askpass()) {
+                return run(Optional.of(askpass));
+            }
+        } catch (IOException e) {
+            return new SshFailure(host, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private SshFailure run(Optional<Askpass> askpass) throws IOException, InterruptedException {
+        InetSocketAddress socks = freeAddress();
+        ProcessBuilder builder = new ProcessBuilder(command(socks, askpass.isPresent())).redirectErrorStream(true);
+        askpass.ifPresent(present -> builder.environment().putAll(present.environment()));
+        Process ssh;
+        try {
+            ssh = builder.start();
+        } catch (IOException e) {
+            return new SshFailure(host, Kind.NO_PROGRAM, String.valueOf(e.getMessage()));
+        }
+        Optional<Process> watchdog = Optional.empty();
+        try {
+            if (askpass.isPresent()) {
+                String directory = askpass.get().directory().toString();
+                watchdog = Optional.of(
+                        new ProcessBuilder("sh", "-c", WATCHDOG, "sh", Long.toString(ssh.pid()), directory).start());
+            }
+            Thread.ofPlatform().daemon().name("ssh-output").start(() -> read(ssh));
+            return follow(socks, askpass);
+        } finally {
+            List<ProcessHandle> children = ssh.descendants().toList();
+            ssh.destroy();
+            children.forEach(ProcessHandle::destroy);
+            watchdog.ifPresent(Process::destroyForcibly);
+        }
+    }
+
+    private List<String> command(InetSocketAddress socks, boolean canPrompt) {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("-N", "-D", socks.getHostString() + ":" + socks.getPort()));
+        List<String> options = List.of(
+                "ServerAliveInterval=10",
+                "ServerAliveCountMax=3",
+                // A shared connection would outlive this process, and with it the forwarding.
+                "ControlPath=none",
+                // A LocalForward of the user's configuration may be in use by a terminal.
+                "ExitOnForwardFailure=no",
+                "LogLevel=INFO",
+                // Runs after the login, when the port is open.
+                "PermitLocalCommand=yes",
+                "LocalCommand=echo " + readyLine);
+        options.forEach(option -> command.addAll(List.of("-o", option)));
+        if (!canPrompt) {
+            command.addAll(List.of("-o", "BatchMode=yes"));
+        }
+        command.addAll(host.arguments());
+        return command;
+    }
+
+    private SshFailure follow(InetSocketAddress socks, Optional<Askpass> askpass)
+            throws IOException, InterruptedException {
+        while (true) {
+            Optional<String> next =
+                    isReady ? output.take() : output.poll(LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (next == null) {
+                return new SshFailure(host, Kind.TIMED_OUT, "");
+            }
+            if (next.isEmpty()) {
+                return SshFailure.of(host, lastLines);
+            }
+            String line = next.get().strip();
+            if (line.equals(readyLine)) {
+                isReady = true;
+                lastLines.clear();
+                onReady.accept(socks);
+            } else if (askpass.isPresent() && askpass.get().isSignal(line)) {
+                if (!prompt(askpass.get())) {
+                    return new SshFailure(host, Kind.CANCELLED, "");
+                }
+            } else if (line.startsWith("Host key for ") && line.contains(" has changed")) {
+                return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
+            } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
+                // With StrictHostKeyChecking=no, ssh would go on.
+                return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
+            } else if (line.endsWith("cannot listen to port: " + socks.getPort())) {
+                return new SshFailure(host, Kind.DISCONNECTED, line);
+            } else if (!line.isEmpty() && !line.startsWith("channel ")) {
+                lastLines.add(line);
+                lastLines.subList(0, Math.max(0, lastLines.size() - MAX_LINES)).clear();
+            }
+        }
+    }
+
+    /** The line that names the entry in known_hosts. */
+    private String offendingKey() {
+        return lastLines.stream()
+                .filter(line -> line.startsWith("Offending "))
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean prompt(Askpass askpass) throws IOException, InterruptedException {
+        hasPrompted = true;
+        Optional<String> reply = prompts.ask(new SshPrompt(host, askpass.prompt()));
+        if (reply.isPresent()) {
+            askpass.reply(reply.get());
+        }
+        return reply.isPresent();
+    }
+
+    private void read(Process ssh) {
+        try (BufferedReader reader = ssh.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                output.add(Optional.of(line));
+            }
+        } catch (IOException _) {
+            // The process was stopped.
+        }
+        output.add(Optional.empty());
+    }
+
+    private static InetSocketAddress freeAddress() throws IOException {
+        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+        try (ServerSocket socket = new ServerSocket(0, 0, loopback)) {
+            return new InetSocketAddress(loopback, socket.getLocalPort());
+        }
+    }
+}

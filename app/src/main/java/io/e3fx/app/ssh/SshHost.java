@@ -1,0 +1,61 @@
+package io.e3fx.app.ssh;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The host that a tunnel leads to. No part can start with a dash or contain a character that is special to a shell, since
+ * ssh substitutes the user and the host into commands of its configuration, such as {@code ProxyCommand}.
+ *
+ * @param text {@code [user@]host[:port]}; the host may be an alias of {@code ~/.ssh/config}, or an IPv6 address in brackets
+ */
+public record SshHost(String text) {
+
+    private static final Pattern FORM = Pattern.compile("(?:(?<user>\\w[\\w.@-]{0,254})@)?"
+            + "(?:(?<name>\\w[\\w.-]{0,254})|\\[(?<ipv6>[0-9A-Fa-f:.]{2,45})])(?::(?<port>[1-9][0-9]{0,4}))?");
+    private static final int MAX_PORT = 65_535;
+
+    /** Throws {@link IllegalArgumentException} if the text has another form. */
+    public SshHost {
+        if (!isValid(text)) {
+            throw new IllegalArgumentException(text);
+        }
+    }
+
+    /** Whether the constructor accepts the text. */
+    public static boolean isValid(String text) {
+        Matcher parts = FORM.matcher(text);
+        return parts.matches() && (parts.group("port") == null || Integer.parseInt(parts.group("port")) <= MAX_PORT);
+    }
+
+    /** The last arguments of ssh. */
+    List<String> arguments() {
+        Matcher parts = FORM.matcher(text);
+        var _ = parts.matches();
+        List<String> arguments = new ArrayList<>();
+        if (parts.group("user") != null) {
+            arguments.addAll(List.of("-l", parts.group("user")));
+        }
+        if (parts.group("port") != null) {
+            arguments.addAll(List.of("-p", parts.group("port")));
+        }
+        arguments.addAll(List.of("--", parts.group(parts.group("name") == null ? "ipv6" : "name")));
+        return arguments;
+    }
+
+    /** Sixteen hex digits that stand for the host in stored IDs and file names. */
+    public String digest() {
+        return "%016x"
+                .formatted(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                        .getMostSignificantBits());
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

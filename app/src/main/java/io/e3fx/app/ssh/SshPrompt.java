@@ -1,0 +1,32 @@
+package io.e3fx.app.ssh;
+
+import java.util.Optional;
+
+/**
+ * A question of ssh: whether to trust a host key, or a password, passphrase or one-time code.
+ *
+ * @param host the tunnel's host; the text names a jump host if it is about one
+ * @param text as ssh wrote it
+ */
+public record SshPrompt(SshHost host, String text) {
+
+    /** The reply that accepts a host key. */
+    public static final String YES = "yes";
+
+    /** Shows prompts to the user. */
+    public interface Handler {
+
+        /** Blocks until the user replies; absent if cancelled. Interruption withdraws the prompt. */
+        Optional<String> ask(SshPrompt prompt) throws InterruptedException;
+    }
+
+    /** Whether it asks to confirm a host key. Prompts that a server wrote start with "(user@host)". */
+    public boolean isHostKey() {
+        return !text.startsWith("(") && text.contains("(yes/no");
+    }
+
+    /** The text without the instruction to type yes or no. */
+    public String message() {
+        return (isHostKey() ? text.replaceFirst("Are you sure you want to continue connecting.*", "") : text).strip();
+    }
+}

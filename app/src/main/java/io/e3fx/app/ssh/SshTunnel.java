@@ -1,0 +1,212 @@
+package io.e3fx.app.ssh;
+
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Tunnel;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tunnel to one SSH host. ssh runs while somebody holds the tunnel, and is restarted with back-off when the connection
+ * drops. After a failure that needs the user, it waits for {@link #retry}. Thread-safe.
+ */
+public final class SshTunnel implements Tunnel {
+
+    /** Lets a tab take over from the connection check without a second login. */
+    private static final Duration LINGER = Duration.ofSeconds(3);
+
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final Duration FOREVER = Duration.ofDays(10_000);
+
+    /** Keeps the tunnel open. Closing it twice has no effect. */
+    public interface Hold extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private sealed interface State {
+        record Stopped() implements State {}
+
+        record Connecting() implements State {}
+
+        record Up(InetSocketAddress socks) implements State {}
+
+        record Down() implements State {}
+    }
+
+    private final List<String> program;
+    private final SshHost host;
+    private final SshPrompt.Handler prompts;
+    private State state = new State.Stopped();
+    private Optional<SshFailure> failure = Optional.empty();
+    private @Nullable Thread supervisor;
+    private int holders;
+    private long releases;
+
+    SshTunnel(List<String> program, SshHost host, SshPrompt.Handler prompts) {
+        this.program = program;
+        this.host = host;
+        this.prompts = prompts;
+    }
+
+    /** The host. */
+    public SshHost host() {
+        return host;
+    }
+
+    /** Starts ssh unless it runs. Does not block. */
+    public synchronized Hold hold() {
+        holders++;
+        if (supervisor == null) {
+            set(new State.Connecting());
+            supervisor = Thread.ofVirtual().name("ssh").start(this::supervise);
+        }
+        AtomicBoolean isHeld = new AtomicBoolean(true);
+        return () -> {
+            if (isHeld.getAndSet(false)) {
+                release();
+            }
+        };
+    }
+
+    /** Reconnects at once if the tunnel is held and down. May prompt, so only an action of the user should call it. */
+    public synchronized void retry() {
+        if (state instanceof State.Down) {
+            set(new State.Connecting());
+        }
+    }
+
+    /** Retries a held tunnel, and waits until it is up or has failed. */
+    public synchronized Optional<SshFailure> open() throws InterruptedException {
+        retry();
+        await(() -> !(state instanceof State.Connecting), FOREVER);
+        return state instanceof State.Stopped
+                ? Optional.of(new SshFailure(host, SshFailure.Kind.CANCELLED, ""))
+                : failure;
+    }
+
+    /** The last failure since the tunnel was up. */
+    public synchronized Optional<SshFailure> failure() {
+        return failure;
+    }
+
+    @Override
+    public Socket connect(Endpoint member, Duration timeout) throws IOException {
+        Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, socks(timeout)));
+        try {
+            socket.connect(
+                    InetSocketAddress.createUnresolved(member.host().replaceAll("[\\[\\]]", ""), member.port()),
+                    Math.toIntExact(timeout.toMillis()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            // ssh closes the connection instead of sending a SOCKS error.
+            throw e instanceof SocketException ? new ConnectException("not reachable from the SSH host " + host) : e;
+        }
+    }
+
+    private synchronized InetSocketAddress socks(Duration timeout) throws IOException {
+        try {
+            // A reconnect may take long, and requests should fail meanwhile.
+            await(() -> !(state instanceof State.Connecting) || failure.isPresent(), timeout);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("cancelled");
+        }
+        if (state instanceof State.Up(InetSocketAddress socks)) {
+            return socks;
+        }
+        throw new ConnectException("the SSH tunnel to " + host + " is not connected");
+    }
+
+    private synchronized void release() {
+        holders--;
+        long release = ++releases;
+        if (holders == 0 && state instanceof State.Up) {
+            CompletableFuture.delayedExecutor(LINGER.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> stopIfUnused(release));
+        } else {
+            stopIfUnused(release);
+        }
+    }
+
+    private synchronized void stopIfUnused(long release) {
+        if (holders == 0 && release == releases) {
+            stop();
+        }
+    }
+
+    synchronized void stop() {
+        if (supervisor != null) {
+            supervisor.interrupt();
+            supervisor = null;
+        }
+        failure = Optional.empty();
+        set(new State.Stopped());
+    }
+
+    private void supervise() {
+        Duration backoff = MIN_BACKOFF;
+        try {
+            while (true) {
+                long beganNanos = System.nanoTime();
+                SshAttempt attempt = new SshAttempt(program, host, prompts, this::ready);
+                SshFailure cause = attempt.run();
+                if (System.nanoTime() - beganNanos > MAX_BACKOFF.toNanos()) {
+                    backoff = MIN_BACKOFF;
+                }
+                pause(cause, cause.isTransient() && !attempt.hasPromptedInVain() ? backoff : FOREVER);
+                backoff = Duration.ofMillis(Math.min(2 * backoff.toMillis(), MAX_BACKOFF.toMillis()));
+            }
+        } catch (InterruptedException _) {
+            // The tunnel was stopped.
+        }
+    }
+
+    private synchronized void ready(InetSocketAddress socks) {
+        if (Thread.currentThread().equals(supervisor)) {
+            failure = Optional.empty();
+            set(new State.Up(socks));
+        }
+    }
+
+    private synchronized void pause(SshFailure cause, Duration duration) throws InterruptedException {
+        checkSupervisor();
+        failure = Optional.of(cause);
+        set(new State.Down());
+        await(() -> !(state instanceof State.Down), duration);
+        checkSupervisor();
+        set(new State.Connecting());
+    }
+
+    private void checkSupervisor() throws InterruptedException {
+        if (!Thread.currentThread().equals(supervisor)) {
+            throw new InterruptedException();
+        }
+    }
+
+    private synchronized void set(State next) {
+        state = next;
+        notifyAll();
+    }
+
+    private synchronized void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean() && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,310 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.CheckResult;
+import io.e3fx.app.session.CheckStep;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.ConnectionFinding;
+import io.e3fx.app.session.MemberFacts;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshPrompt;
+import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientLimits;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Tunnel;
+import io.e3fx.launcher.client.UnavailableException;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.connect.ClusterClients;
+import io.e3fx.launcher.client.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** The system's ssh, a real sshd, and real etcd with and without TLS. */
+@Timeout(120)
+class SshTunnelIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static Sshd sshd;
+    private static OneMember secure;
+    private static OneMember plain;
+    private static ClusterAccess.Tls tls;
+
+    private final List<SshPrompt> prompts = new CopyOnWriteArrayList<>();
+    private volatile boolean cancels;
+    private Path home;
+    private SshTunnels tunnels;
+
+    @BeforeAll
+    static void start(@TempDir Path folder, @TempDir Path server) throws Exception {
+        sshd = new Sshd(server);
+        plain = OneMember.ofEtcd(folder.resolve("plain"));
+        Certificates files = Certificates.in(folder.resolve("pki"));
+        tls = ClusterAccess.Tls.read(
+                new TlsFiles(
+                        Optional.of(files.file("ca.crt")),
+                        Optional.of(files.file("client.crt")),
+                        Optional.of(files.file("client.key"))),
+                "");
+        secure = OneMember.ofEtcdWithoutV2(folder.resolve("secure"), files);
+        secure.awaitServing();
+        plain.awaitServing();
+    }
+
+    @AfterAll
+    static void stop() {
+        sshd.close();
+        plain.close();
+        secure.close();
+    }
+
+    @BeforeEach
+    void configure(@TempDir Path folder) throws IOException {
+        home = folder;
+        tunnels = new SshTunnels(sshd.client(home), prompt -> {
+            prompts.add(prompt);
+            return cancels ? Optional.empty() : Optional.of(prompt.isHostKey() ? SshPrompt.YES : Sshd.PASSPHRASE);
+        });
+    }
+
+    @AfterEach
+    void closeTunnels() {
+        tunnels.close();
+    }
+
+    @Test
+    void anUnknownKeyIsConfirmedAndThePassphraseIsPromptedFor() throws Exception {
+        CheckResult result = check(access("locked", secure.url()));
+
+        assertThat(result.isUsable()).as("%s", result).isTrue();
+        assertThat(result.step(CheckStep.MEMBERS)).containsInstanceOf(CheckResult.Step.Passed.class);
+        assertThat(prompts).extracting(SshPrompt::isHostKey).containsExactly(true, false);
+        assertThat(prompts.getFirst().message()).contains(sshd.fingerprint()).doesNotContain("yes/no");
+        assertThat(home.resolve("known_hosts")).content().startsWith("outer ");
+    }
+
+    @Test
+    void theKeysOfAJumpHostAndOfItsTargetAreBothConfirmed() throws Exception {
+        CheckResult result = check(access("inner", secure.url()));
+
+        assertThat(result.isUsable()).as("%s", result).isTrue();
+        assertThat(prompts).hasSize(2).allMatch(SshPrompt::isHostKey);
+        assertThat(prompts.getFirst().text()).contains("'outer");
+        assertThat(prompts.getLast().text()).contains("'inner");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain", "inner", "lax"})
+    void aChangedKeyIsRejectedWithoutAPrompt(String host) throws Exception {
+        Files.writeString(home.resolve("known_hosts"), "outer " + sshd.publicKey("plain"));
+
+        SshFailure failure = sshFailure(access(host, secure.url()));
+
+        assertThat(failure.kind()).isEqualTo(SshFailure.Kind.CHANGED_KEY);
+        assertThat(failure.details()).contains("known_hosts:1");
+        assertThat(prompts).isEmpty();
+    }
+
+    @Test
+    void aRejectedLoginIsReported() throws Exception {
+        assertThat(sshFailure(access("stranger", secure.url())).kind()).isEqualTo(SshFailure.Kind.DENIED);
+    }
+
+    @Test
+    void aWrongCertificateNameFailsTheCheck() throws Exception {
+        assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
+                .contains(new ConnectionFinding.OtherName("localhost", List.of("127.0.0.1")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void bothTransportsVerifyTheNameOfTheMember(ApiVersion api) throws Exception {
+        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        try (var _ = tunnel.hold();
+                ClusterClient client = client(api, "https://localhost:" + secure.port(), tunnel)) {
+            assertThat(tunnel.open()).isEmpty();
+            assertThatThrownBy(client::members)
+                    .hasMessageContaining("TLS handshake failed")
+                    .hasMessageContaining("localhost");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void namesAreLeftToTheTunnel(ApiVersion api) throws Exception {
+        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        Tunnel resolving = (member, timeout) ->
+                tunnel.connect(Endpoint.parse(member.toString().replace("etcd.invalid", "localhost")), timeout);
+        try (var _ = tunnel.hold();
+                ClusterClient client = client(api, "http://etcd.invalid:" + plain.port(), resolving)) {
+            assertThat(tunnel.open()).isEmpty();
+            var _ = client.write(create("/through/a"));
+            assertThat(client.exists(Key.of("/through")).value()).isTrue();
+        }
+    }
+
+    /** The members are reachable directly, so a fallback would succeed. */
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void afterACancelledPromptNothingIsSentAndNobodyIsPromptedAgain(ApiVersion api) throws Exception {
+        cancels = true;
+        SshTunnel tunnel = tunnels.to(new SshHost("plain"));
+        try (var _ = tunnel.hold()) {
+            assertThat(tunnel.open().map(SshFailure::kind)).contains(SshFailure.Kind.CANCELLED);
+            for (String url : List.of(plain.url(), secure.url())) {
+                try (ClusterClient client = client(api, url, tunnel)) {
+                    assertThatThrownBy(() -> client.write(create("/direct"))).isInstanceOf(UnavailableException.class);
+                }
+            }
+            assertThat(prompts).hasSize(1);
+            assertThat(home.resolve("known_hosts")).doesNotExist();
+
+            cancels = false;
+            assertThat(tunnel.open()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSessionProbesThroughTheTunnelReconnectsAndStopsSsh() throws Exception {
+        ClusterAccess access = access("plain", secure.url()).with(ApiVersion.V3);
+        BlockingQueue<ClusterView> polls = new LinkedBlockingQueue<>();
+        try (Session session = new Session(access, _ -> {}, polls::add, _ -> {}, InstantSource.system())) {
+            assertThat(access.ssh().orElseThrow().open()).isEmpty();
+            session.start();
+            Optional<MemberFacts> facts = Optional.empty();
+            while (facts.isEmpty()) {
+                facts = polls.take().members().stream()
+                        .findFirst()
+                        .flatMap(session::facts)
+                        .filter(known -> known.quotaBytes().isPresent());
+            }
+            assertThat(facts.get().certificate()).isPresent();
+            assertThat(session.clusterId().orElseThrow()).contains(new SshHost("plain").digest());
+
+            List<ProcessHandle> first = sshProcesses();
+            sshd.dropConnections();
+            first.getFirst().onExit().get();
+            WaitForAsyncUtils.waitFor(
+                    60,
+                    TimeUnit.SECONDS,
+                    () -> !sshProcesses().isEmpty()
+                            && access.ssh().orElseThrow().failure().isEmpty());
+            polls.clear();
+            while (polls.take().members().stream()
+                    .noneMatch(member -> member.standing().isUp())) {
+                assertThat(prompts).hasSize(1);
+            }
+            assertThat(prompts).hasSize(1);
+        }
+        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, () -> sshProcesses().isEmpty());
+    }
+
+    @Test
+    void sshExitsWhenTheAppIsKilled() throws Exception {
+        Process app = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Holder.class.getName(),
+                        home.resolve("config").toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(app.inputReader().readLine()).isEqualTo("up");
+            List<ProcessHandle> children = app.children().toList();
+            assertThat(children).isNotEmpty();
+            // Unlike Process.destroyForcibly, this leaves the pipes open.
+            app.toHandle().destroyForcibly();
+            // An orphan that nobody reaps stays alive, but has no command.
+            WaitForAsyncUtils.waitFor(
+                    60,
+                    TimeUnit.SECONDS,
+                    () -> children.stream()
+                            .allMatch(child -> child.info().command().isEmpty()));
+        } finally {
+            app.destroyForcibly();
+        }
+    }
+
+    /** Stands for the app: opens a tunnel, and waits for its input. */
+    static final class Holder {
+        private Holder() {}
+
+        public static void main(String[] arguments) throws Exception {
+            SshTunnel tunnel = new SshTunnels(List.of("ssh", "-F", arguments[0]), _ -> Optional.of(SshPrompt.YES))
+                    .to(new SshHost("plain"));
+            try (var _ = tunnel.hold()) {
+                System.out.println(tunnel.open().map(SshFailure::toString).orElse("up"));
+                var _ = System.in.read();
+            }
+        }
+    }
+
+    private List<ProcessHandle> sshProcesses() {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains(home + "/config"))
+                .toList();
+    }
+
+    private ClusterAccess access(String host, String url) {
+        return new ClusterAccess(Endpoint.parseList(url), Optional.empty(), Optional.of(tls), AddressMap.NONE)
+                .through(tunnels.to(new SshHost(host)));
+    }
+
+    private static ClusterClient client(ApiVersion api, String url, Tunnel tunnel) {
+        return ClusterClients.open(
+                api,
+                Endpoint.parseList(url),
+                ClientOptions.defaults()
+                        .withLimits(ClientLimits.defaults().withTimeouts(PATIENCE, PATIENCE))
+                        .withTls(tls.context())
+                        .withTunnel(Optional.of(tunnel)));
+    }
+
+    private static Write create(String key) {
+        return new Write.Create(Key.of(key), Bytes.of("1"), new Ttl.Seconds(600));
+    }
+
+    private static CheckResult check(ClusterAccess access) throws InterruptedException {
+        return new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
+    }
+
+    private static SshFailure sshFailure(ClusterAccess access) throws InterruptedException {
+        return ((ConnectionFinding.Ssh) check(access).failure().orElseThrow()).failure();
+    }
+}

@@ -1,0 +1,110 @@
+package io.e3fx.app;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** OpenSSH's server on loopback, with its own keys. It forwards connections and runs no commands. */
+final class Sshd implements AutoCloseable {
+
+    static final String PASSPHRASE = "open $esame \\";
+
+    private static final String USER = System.getProperty("user.name");
+
+    private final Path folder;
+    private final int port = FreePorts.next();
+    private final Process process;
+
+    /** Starts it in an empty folder. */
+    Sshd(Path folder) throws IOException, InterruptedException {
+        this.folder = folder;
+        run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "host");
+        run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "plain");
+        run("ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", PASSPHRASE, "-f", "locked");
+        Files.writeString(folder.resolve("authorized"), publicKey("plain") + publicKey("locked"));
+        Path config = Files.writeString(folder.resolve("sshd_config"), """
+                ListenAddress 127.0.0.1:%1$d
+                HostKey %2$s/host
+                AuthorizedKeysFile %2$s/authorized
+                PidFile none
+                StrictModes no
+                UsePAM no
+                PasswordAuthentication no
+                KbdInteractiveAuthentication no
+                MaxSessions 0
+                """.formatted(port, folder));
+        if (USER.equals("root")) {
+            // sshd needs this directory only as root. The service that would create it does not run.
+            Files.createDirectories(Path.of("/run/sshd"));
+        }
+        process = new ProcessBuilder("/usr/sbin/sshd", "-D", "-e", "-f", config.toString())
+                .redirectErrorStream(true)
+                .start();
+        BufferedReader log = process.inputReader();
+        String first = log.readLine();
+        if (first == null || !first.startsWith("Server listening")) {
+            process.destroy();
+            throw new IOException("sshd did not start: " + first);
+        }
+    }
+
+    /** An ssh that reads nothing in ~/.ssh. Its hosts are plain, locked, stranger, lax, and inner behind the jump host plain. */
+    List<String> client(Path home) throws IOException {
+        Path config = Files.writeString(home.resolve("config"), """
+                Host inner
+                  ProxyJump plain
+                  HostKeyAlias inner
+                Host lax
+                  StrictHostKeyChecking no
+                Host plain inner lax
+                  IdentityFile %1$s/plain
+                Host locked
+                  IdentityFile %1$s/locked
+                Host stranger
+                  IdentityFile %1$s/missing
+                Host *
+                  HostName 127.0.0.1
+                  HostKeyAlias outer
+                  Port %2$d
+                  User %3$s
+                  IdentitiesOnly yes
+                  IdentityAgent none
+                  UserKnownHostsFile %4$s/known_hosts
+                  GlobalKnownHostsFile /dev/null
+                """.formatted(folder, port, USER, home));
+        return List.of("ssh", "-F", config.toString());
+    }
+
+    String publicKey(String name) throws IOException {
+        return Files.readString(folder.resolve(name + ".pub"));
+    }
+
+    String fingerprint() throws IOException, InterruptedException {
+        return run("ssh-keygen", "-l", "-f", "host.pub").split(" ", -1)[1];
+    }
+
+    void dropConnections() {
+        process.descendants().toList().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    public void close() {
+        dropConnections();
+        process.destroyForcibly();
+    }
+
+    private String run(String... command) throws IOException, InterruptedException {
+        Process tool = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (tool.waitFor() != 0) {
+            throw new IOException(output);
+        }
+        return output;
+    }
+}

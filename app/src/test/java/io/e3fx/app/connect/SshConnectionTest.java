@@ -1,0 +1,86 @@
+package io.e3fx.app.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.files.UnfitFileException;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.terminal.CurlLine;
+import io.e3fx.app.terminal.RequestText;
+import io.e3fx.launcher.client.http.RawRequest;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SshConnectionTest {
+
+    private final SshTunnels tunnels = new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty());
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bastion", "me@10.0.0.1:2222", "me@corp.example@my_host", "[::1]:22"})
+    void aHostIsStoredWithTheConnection(String host) throws Exception {
+        Connection connection = Connection.of(form("")).with(form(host).access(tunnels));
+
+        assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(connection)))
+                        .getFirst()
+                        .form()
+                        .ssh())
+                .isEqualTo(host);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-V", "me@-V", "-l@h", "h -v", "h;x", "$x@h", "`x`", "h\nx", "%d", "h:0", "h:65536", "ssh://h"})
+    void optionsAndShellSyntaxAreRejected(String host) {
+        assertThat(SshHost.isValid(host)).isFalse();
+        assertThatThrownBy(() -> form(host).access(tunnels)).isInstanceOf(ConnectForm.WrongException.class);
+        assertThatThrownBy(() -> ConnectionsJson.parse(ConnectionsJson.render(List.of(Connection.of(form(host))))))
+                .isInstanceOf(UnfitFileException.class);
+    }
+
+    @Test
+    void oneAddressBehindDifferentHostsIsDifferentClusters() throws Exception {
+        List<ClusterAccess> all = List.of(
+                form("").access(tunnels), form("a").access(tunnels), form("b").access(tunnels));
+
+        assertThat(all).extracting(ClusterAccess::identity).doesNotHaveDuplicates();
+        assertThat(all).extracting(ClusterAccess::places).doesNotHaveDuplicates();
+        assertThat(all).extracting(ClusterAccess::title).doesNotHaveDuplicates();
+        assertThat(all.getFirst().places()).containsExactly("http://127.0.0.1:2379");
+    }
+
+    @Test
+    void copiedCommandsSayWhereToRunThem() throws Exception {
+        ClusterAccess access = form("me@bastion").access(tunnels);
+        RequestText text = RequestText.to(access, access.endpoints().getFirst());
+        RawRequest request = RawRequest.of("GET", "/v2/keys/a");
+
+        for (RequestText.Program program : RequestText.Program.values()) {
+            assertThat(text.line(program, request).orElseThrow()).startsWith("# Run on the SSH host me@bastion\n");
+        }
+        assertThat(CurlLine.parse(text.curl(request))).isInstanceOf(CurlLine.Result.Parsed.class);
+    }
+
+    @Test
+    void aMissingSshIsExplained() throws Exception {
+        Texts texts = Texts.load();
+        ConnectionCheck check = new ConnectionCheck(form("bastion").access(tunnels), InstantSource.system(), _ -> {});
+
+        assertThat(new FindingText(texts, new ProblemTexts(texts::get))
+                        .say(check.run().failure().orElseThrow()))
+                .contains("bastion", "Install the OpenSSH client");
+    }
+
+    static ConnectForm form(String ssh) {
+        return new ConnectForm("127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh);
+    }
+}

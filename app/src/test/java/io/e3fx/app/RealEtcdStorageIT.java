@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.FxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
@@ -55,5 +56,24 @@ class RealEtcdStorageIT extends V3Window {
         driver.await(
                 "the key is open",
                 () -> driver.isUsable("#key-tree") && driver.value().equals("node-2"));
+
+        aSnapshotShowsExactHistoryWithoutAScan();
+    }
+
+    private void aSnapshotShowsExactHistoryWithoutAScan() throws Exception {
+        Path backup = folder.resolve("backup.db");
+        Etcdctl.run(List.of("--endpoints=" + member.url(), "snapshot", "save", backup.toString()));
+        driver.robot().interact(() -> wiring.window().openSnapshot(backup));
+        driver.await("the snapshot", Scenarios.START, () -> driver.shows("Snapshot, read-only"));
+
+        driver.click("#page-storage");
+
+        driver.await("the history", () -> driver.shows("History: 20 kB"));
+        assertThat(driver.showsPartly("A snapshot has no quota")).isTrue();
+        assertThat(driver.isUsable("#storage-scan")).isFalse();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        // The largest prefix covers the centre.
+        driver.click("#storage-treemap");
+        driver.await("a click drills down", () -> driver.shows("pods/"));
     }
 }

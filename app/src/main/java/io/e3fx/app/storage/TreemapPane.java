@@ -82,13 +82,13 @@ final class TreemapPane extends BorderPane {
                 .or(() -> at(outer, move))
                 .ifPresent(placed -> tooltip.setText(texts.details(placed.item.getValue()))));
         Tooltip.install(canvas, tooltip);
-        canvas.focusedProperty().subscribe(this::draw);
-        area.layoutBoundsProperty().subscribe(this::draw);
+        canvas.focusedProperty().subscribe((_, _) -> draw());
+        area.layoutBoundsProperty().subscribe((_, _) -> draw());
         for (Text ink : List.of(textInk, gapInk, prefixInk, tileInk, otherInk)) {
-            ink.fillProperty().subscribe(this::draw);
+            ink.fillProperty().subscribe((_, _) -> draw());
             area.getChildren().add(ink);
         }
-        textInk.fontProperty().subscribe(this::draw);
+        textInk.fontProperty().subscribe((_, _) -> draw());
         tree.getSelectionModel().selectedItemProperty().subscribe(item -> show(item == null ? shown : item));
     }
 

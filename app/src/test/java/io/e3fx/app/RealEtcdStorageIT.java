@@ -69,7 +69,7 @@ class RealEtcdStorageIT extends V3Window {
         driver.click("#page-storage");
 
         driver.await("the history", () -> driver.shows("History: 20 kB"));
-        assertThat(driver.showsPartly("A snapshot has no quota")).isTrue();
+        assertThat(driver.showsPartly("does not store its quota")).isTrue();
         assertThat(driver.isUsable("#storage-scan")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         // The largest prefix covers the centre.

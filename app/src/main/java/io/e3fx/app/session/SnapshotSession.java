@@ -22,9 +22,6 @@ import java.util.function.DoubleConsumer;
  */
 public final class SnapshotSession implements KeyspaceSession {
 
-    /** The part of the progress that opening takes; indexing takes the rest. */
-    private static final double OPEN_SHARE = 0.5;
-
     private final SnapshotIndex index;
     private final SnapshotSummary summary;
     private final ClusterAccess access;
@@ -61,17 +58,9 @@ public final class SnapshotSession implements KeyspaceSession {
      */
     public static SnapshotSession open(Path path, char separator, DoubleConsumer progress)
             throws IOException, InterruptedException {
-        SnapshotFile file = SnapshotFile.open(path, share -> progress.accept(OPEN_SHARE * share));
-        try {
-            Runtime jvm = Runtime.getRuntime();
-            long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-            SnapshotIndex index = SnapshotIndex.of(
-                    file, freeBytes / 2, share -> progress.accept(OPEN_SHARE + (1 - OPEN_SHARE) * share));
-            return new SnapshotSession(path, index, separator);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            file.close();
-            throw e;
-        }
+        Runtime jvm = Runtime.getRuntime();
+        long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
+        return new SnapshotSession(path, SnapshotIndex.open(path, freeBytes / 2, progress), separator);
     }
 
     /** Hands this session to one page, which closes it. */

@@ -185,10 +185,11 @@ final class DuCommand implements Callable<Integer> {
         if (!Files.exists(path)) {
             throw new CommandFailure(ExitCode.FAILED, "no such file: " + path);
         }
-        try (SnapshotFile snapshot = SnapshotFile.open(path, _ -> {})) {
-            SnapshotIndex index =
-                    SnapshotIndex.of(snapshot, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
-            return SnapshotUsage.of(index, Bytes.of(prefix), separator);
+        try {
+            SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
+            try (SnapshotFile _ = index.file()) {
+                return SnapshotUsage.of(index, Bytes.of(prefix), separator);
+            }
         } catch (SnapshotException e) {
             throw new CommandFailure(ExitCode.FAILED, path + ": " + e.getMessage());
         }

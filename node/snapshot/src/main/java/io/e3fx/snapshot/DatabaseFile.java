@@ -161,17 +161,14 @@ final class DatabaseFile implements Closeable {
         return length % SECTOR_BYTES == HASH_BYTES;
     }
 
-    void verifyHash(DoubleConsumer progress) throws IOException, InterruptedException {
+    boolean hashMatches() throws IOException, InterruptedException {
         MessageDigest digest = sha256();
         long end = length - HASH_BYTES;
         for (long done = 0; done < end; done += BUFFER_BYTES) {
             digest.update(read(done, (int) Math.min(BUFFER_BYTES, end - done)));
             checkInterrupted();
-            progress.accept((double) done / end);
         }
-        if (!Arrays.equals(digest.digest(), read(end, HASH_BYTES).array())) {
-            throw SnapshotException.corrupt("its SHA-256 does not match its content");
-        }
+        return Arrays.equals(digest.digest(), read(end, HASH_BYTES).array());
     }
 
     /** A new little-endian buffer with these bytes. */

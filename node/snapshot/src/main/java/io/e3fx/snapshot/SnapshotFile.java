@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.DoubleConsumer;
 import java.util.zip.CRC32C;
 
@@ -75,17 +77,35 @@ public final class SnapshotFile implements Closeable {
      * @throws SnapshotException if the file is truncated, corrupt or not a snapshot
      */
     public static SnapshotFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
+        return open(path, progress, (file, _) -> file);
+    }
+
+    /** The first work on a file. */
+    interface Reading<T> {
+        T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
+    }
+
+    /** Reads a file while another thread verifies its SHA-256, which takes about as long. */
+    static <T> T open(Path path, DoubleConsumer progress, Reading<T> reading) throws IOException, InterruptedException {
         double[] decompressed = {0};
         DatabaseFile file = DatabaseFile.open(locate(path), share -> {
-            decompressed[0] = 0.75 * share;
+            decompressed[0] = share / 2;
             progress.accept(decompressed[0]);
         });
+        var hashMatches = new FutureTask<>(() -> !file.hasHash() || file.hashMatches());
+        Thread.ofPlatform().name("snapshot-hash").daemon().start(hashMatches);
         try {
-            if (file.hasHash()) {
-                file.verifyHash(share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+            T result = reading.read(
+                    new SnapshotFile(file), share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+            if (!hashMatches.get()) {
+                throw SnapshotException.corrupt("its SHA-256 does not match its content");
             }
-            return new SnapshotFile(file);
+            return result;
+        } catch (ExecutionException e) {
+            file.close();
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         } catch (IOException | InterruptedException | RuntimeException e) {
+            hashMatches.cancel(true);
             file.close();
             throw e;
         }

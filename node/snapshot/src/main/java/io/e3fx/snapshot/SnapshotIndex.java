@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.SnapshotFile.Location;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -123,6 +124,14 @@ public final class SnapshotIndex {
         for (int i = 0; i < newest.size(); i++) {
             liveBefore[i + 1] = liveBefore[i] + (newest.get(i).isDeletion() ? 0 : 1);
         }
+    }
+
+    /**
+     * Opens and indexes a file as {@link SnapshotFile#open} and {@link #of} do, but in one pass. The caller closes {@link #file}.
+     */
+    public static SnapshotIndex open(Path path, long maxBytes, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        return SnapshotFile.open(path, progress, (file, share) -> of(file, maxBytes, share));
     }
 
     /**

@@ -42,7 +42,12 @@ final class EditorFooter extends HBox {
     private void count(Bytes value) {
         counted = value;
         ValueSize now = ValueSize.of(value);
-        size.setText(texts.get("editor.size", Texts.number(now.byteCount()), now.lineCount()));
+        // Binary data has no lines, and its decoded view has others.
+        String bytes = Texts.number(now.byteCount());
+        size.setText(
+                value.isText()
+                        ? texts.get("editor.size", bytes, now.lineCount())
+                        : texts.get("editor.size.binary", bytes));
         Optional<ValueWarning.LostBytes> warning = ValueWarning.LostBytes.of(value);
         Nodes.show(replaced, warning.isPresent());
         warning.ifPresent(found -> replaced.setText(texts.get("editor.replaced", found.replacementCount())));

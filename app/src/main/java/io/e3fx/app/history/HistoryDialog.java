@@ -37,6 +37,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final Key key;
     private final KeyAccess access;
     private final PageContext context;
+    private final boolean isSnapshot;
     private final Runnable broughtBack;
     private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
     private final TextArea value = new FormArea();
@@ -54,6 +55,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         this.key = key;
         this.access = access;
         this.context = page.context();
+        this.isSnapshot = page.cluster().session().snapshot().isPresent();
         this.broughtBack = broughtBack;
         value.setId("past-value");
         value.setEditable(false);
@@ -136,7 +138,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         ByteKind.readable(bytes, chosen().orElseThrow().node().modRevision()))
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
-        action().setDisable(then.isEmpty() || chosen().equals(Optional.of(now())));
+        action().setDisable(isSnapshot || then.isEmpty() || chosen().equals(Optional.of(now())));
         Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
         if (chosen().isPresent()) {
             comparison.show(

@@ -81,6 +81,14 @@ final class StatusLine {
                 .filter(_ -> !isSnapshot)
                 .map(from ->
                         texts.get("status.endpoint", workspace.get().cluster().memberName(from), from))
+                .map(text -> workspace
+                        .get()
+                        .cluster()
+                        .session()
+                        .access()
+                        .ssh()
+                        .map(tunnel -> texts.get("status.viaSsh", text, tunnel.host()))
+                        .orElse(text))
                 .orElse(""));
         etcdIndex.setText(texts.get("status.etcdIndex", Texts.number(status.etcdIndex())));
         keys.setText(texts.get(

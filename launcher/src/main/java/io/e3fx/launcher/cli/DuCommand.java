@@ -177,7 +177,7 @@ final class DuCommand implements Callable<Integer> {
     private Optional<Path> fileInPlaceOfName() {
         return cluster.name()
                 .filter(name -> !ClusterHome.isName(name)
-                        || (!place.home().cluster(name).exists() && new File(name).exists()))
+                        || (!place.home().cluster(name).exists() && (name.contains(".") || new File(name).exists())))
                 .map(Path::of);
     }
 

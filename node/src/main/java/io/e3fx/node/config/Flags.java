@@ -97,8 +97,7 @@ final class Flags {
             FlagTypes.PATH,
             "",
             CLUSTER,
-            "File written by 'etcdctl snapshot save' or 'e3fx save' to restore into a new cluster; must be the same for all"
-                    + " initial members.");
+            "File of 'etcdctl snapshot save' or 'e3fx save' to start a new cluster from; the same for all initial members.");
     static final Flag<Boolean> FORCE_NEW_CLUSTER = used(
             "force-new-cluster",
             FlagTypes.SWITCH,

@@ -39,11 +39,11 @@ class MaintenanceWireTest extends WireTest {
     }
 
     @Test
-    void snapshotIsRefusedWithTheWayOut() throws IOException {
-        Answer refused = post("maintenance/snapshot", "{}");
+    void aSnapshotIsStreamedInParts() throws IOException {
+        Answer snapshot = post("maintenance/snapshot", "{}");
 
-        assertThat(refused.status()).isEqualTo(501);
-        assertThat(refused.body()).contains("e3fx save");
+        assertThat(snapshot.status()).isEqualTo(200);
+        assertThat(snapshot.body().lines()).hasSizeGreaterThan(1).allMatch(line -> line.contains("\"blob\":"));
     }
 
     private Answer post(String path, String body) throws IOException {

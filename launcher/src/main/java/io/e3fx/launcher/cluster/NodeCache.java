@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The AOT cache of members: linked classes, and which methods to compile early (docs/decisions/0004). The JVM (25) ignores a
+ * The AOT cache of members: linked classes, and which methods to compile early (docs/decisions.md). The JVM (25) ignores a
  * cache of another Java runtime, but does not notice a changed jar, so the file's name has a fingerprint of the jars.
  */
 public final class NodeCache {

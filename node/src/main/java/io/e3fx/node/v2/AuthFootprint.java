@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What users and roles take in memory: their texts and a constant for the objects around them. Counted, not looked up, so
  * that all members come to the same number; the constants were measured on a 64-bit Java with compressed references and are
- * rounded up. They are part of what members agree on (docs/decisions/0003): changing one changes the state.
+ * rounded up. They are part of what members agree on (docs/decisions.md): changing one changes the state.
  */
 final class AuthFootprint {
     /** A user in the map with its hash, beside its name and roles. */

@@ -3,7 +3,7 @@ package io.e3fx.node.v2;
 /**
  * What the things of the keyspace take in memory: their content and a constant for the objects around it. Counted, not looked
  * up, so that all members come to the same number; the constants were measured on a 64-bit Java with compressed references
- * and are rounded up. They are part of what members agree on (docs/decisions/0003): changing one changes the state.
+ * and are rounded up. They are part of what members agree on (docs/decisions.md): changing one changes the state.
  */
 final class KeyFootprint {
     /** A file or a directory in its parent's map, beside its name and value. */

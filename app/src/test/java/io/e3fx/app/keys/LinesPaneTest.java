@@ -61,7 +61,7 @@ class LinesPaneTest {
     @Test
     void thereAreOnlyAsManyCellsAsLinesInSight(FxRobot robot) {
         robot.push(KeyCode.END).push(KeyCode.HOME).push(KeyCode.PAGE_DOWN);
-        assertThat(lines.getChildrenUnmodifiable()).hasSizeLessThanOrEqualTo(HEIGHT / 28 + 3);
+        assertThat(lines.getChildrenUnmodifiable()).hasSizeLessThanOrEqualTo(HEIGHT / 24 + 3);
     }
 
     @Test

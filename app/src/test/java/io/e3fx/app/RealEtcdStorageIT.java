@@ -3,9 +3,11 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.launcher.usage.UsageNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,12 @@ class RealEtcdStorageIT extends V3Window {
         assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
+        assertThat(prefixes()).containsExactly("/registry/", "/config/", "/leader");
+        // A click of the headless platform does not sort a JavaFX table.
+        driver.robot()
+                .interact(() -> table().getSortOrder().add(table().getColumns().get(1)));
+        driver.await("ascending sizes", () -> prefixes().equals(List.of("/leader", "/config/", "/registry/")));
+
         driver.tabTo("#storage-treemap");
         driver.press(KeyCode.ENTER);
         driver.await("the tree follows the treemap", () -> driver.shows("secrets/"));
@@ -58,6 +66,17 @@ class RealEtcdStorageIT extends V3Window {
                 () -> driver.isUsable("#key-tree") && driver.value().equals("node-2"));
 
         aSnapshotShowsExactHistoryWithoutAScan();
+    }
+
+    private TreeTableView<UsageNode> table() {
+        return driver.robot().lookup("#storage-prefixes").query();
+    }
+
+    private List<String> prefixes() {
+        TreeTableView<UsageNode> table = table();
+        return FxExtension.onFx(() -> table.getRoot().getChildren().stream()
+                .map(item -> item.getValue().name().text())
+                .toList());
     }
 
     private void aSnapshotShowsExactHistoryWithoutAScan() throws Exception {

@@ -20,6 +20,9 @@ final class LeaseTable extends TableView<Lease> {
 
     private static final int MAX_PREVIEWED_KEYS = 5;
 
+    /** Holds the longest header; narrower columns do not shrink. */
+    private static final double MIN_COLUMN_WIDTH = 135;
+
     private final LeasesViewModel model;
     private final Texts texts;
     private final TableColumn<Lease, Remaining> left;
@@ -58,6 +61,7 @@ final class LeaseTable extends TableView<Lease> {
     private <T> TableColumn<Lease, T> column(String name, double width) {
         TableColumn<Lease, T> column = new TableColumn<>(texts.get("leases.column." + name));
         column.setPrefWidth(width);
+        column.setMinWidth(Math.min(width, MIN_COLUMN_WIDTH));
         column.setSortable(false);
         column.setReorderable(false);
         return column;

@@ -55,8 +55,8 @@ abstract class V3LeaseScenarios extends V3Window {
         assertThat(driver.isInTree("/session/one")).isTrue();
         assertThat(get("/session/one")).isEqualTo("held");
         driver.open("keys");
-        driver.await("the details", () -> !timeLeft().isEmpty());
-        assertThat(timeLeft()).as("told anew with each renewal").matches("\\d+ s");
+        assertThat(timeLeft()).isNotEqualTo("Expired");
+        driver.await("the renewed TTL", () -> timeLeft().matches("\\d+ s"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.open("leases");
         driver.click("#leases-keep");

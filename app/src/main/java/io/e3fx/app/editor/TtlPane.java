@@ -217,7 +217,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
                     .orElseGet(() -> texts.get("details.unknownTtl")));
             return;
         }
-        Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time));
+        // A lease is not read while this pane is hidden, and may have been renewed since.
+        Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time))
+                .filter(time -> leaseRow.isEmpty() || !time.isNegative());
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
         left.ifPresent(time -> timeBar.setProgress(

@@ -1,5 +1,7 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.session.ClusterAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
@@ -39,8 +41,8 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * The app on a local cluster of three members under 200 writes a second, with the timeline shown and hidden in turn; then
- * idle. {@code -De3fx.bench.seconds} sets the duration of the load, and the idle phases take another quarter of it.
+ * The app on a real etcd under 200 writes a second, with the timeline shown and hidden in turn; and idle on a local cluster.
+ * {@code -De3fx.bench.seconds} sets the duration of the load; the idle phases take a quarter of it.
  */
 @ExtendWith(FxExtension.class)
 class TimelineBenchmark {
@@ -77,16 +79,30 @@ class TimelineBenchmark {
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void underLoadAndIdle(FxRobot robot) throws Exception {
+    void underLoad(FxRobot robot) throws Exception {
         driver = new Driver(robot, wiring);
-        driver.click("#start-local");
+        try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
+            ClusterAccess access = ClusterAccess.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
+            robot.interact(() -> wiring.window().openRemote(access));
+            robot.interact(openTimeline()::fire);
+            load();
+        }
+    }
+
+    /** Returns the check box of the write probe. */
+    private CheckBox openTimeline() {
         driver.awaitLive(ApiVersion.V3);
         driver.open("timeline");
-        chart = robot.lookup("#timeline-chart").query();
-        CheckBox probe = robot.lookup("#timeline-probe").query();
+        chart = driver.robot().lookup("#timeline-chart").query();
+        return driver.robot().lookup("#timeline-probe").query();
+    }
 
-        load();
-
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void idleOnALocalCluster(FxRobot robot) throws Exception {
+        driver = new Driver(robot, wiring);
+        driver.click("#start-local");
+        CheckBox probe = openTimeline();
         driver.open("keys");
         Thread.sleep(LOAD.dividedBy(20));
         idle("timeline hidden, probe on (the default)", LOAD.dividedBy(10));

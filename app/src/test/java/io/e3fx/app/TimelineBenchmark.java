@@ -1,15 +1,15 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.app.session.ClusterAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.timeline.TimelineChart;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -82,7 +82,8 @@ class TimelineBenchmark {
     void underLoad(FxRobot robot) throws Exception {
         driver = new Driver(robot, wiring);
         try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
-            ClusterAccess access = ClusterAccess.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
+            ClusterAccess access =
+                    ClusterAccess.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
             robot.interact(() -> wiring.window().openRemote(access));
             robot.interact(openTimeline()::fire);
             load();

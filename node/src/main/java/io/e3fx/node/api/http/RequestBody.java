@@ -142,8 +142,9 @@ public final class RequestBody implements Invocable.Task {
         switch (result) {
             case READ -> {
                 byte[] read = length == body.length ? body : Arrays.copyOf(body, length);
-                exchange.attempt(() -> answers.whole().accept(read));
+                // Before the response, after which the client may send its next body at once.
                 letGo();
+                exchange.attempt(() -> answers.whole().accept(read));
             }
             case TOO_LONG -> answers.tooLong().run();
             case NO_ROOM -> answers.noRoom().run();

@@ -37,8 +37,8 @@ final class CsvFile {
 
     private static final Pattern NO_CELL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
-    /** About 31 years: more is no time that a key is meant to live. */
-    private static final long MOST_SECONDS = 999_999_999;
+    /** The longest lease that etcd grants. */
+    private static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
     private CsvFile() {}
 
@@ -113,14 +113,14 @@ final class CsvFile {
         EntryCollector entries = new EntryCollector();
         for (Row row : rows) {
             String name = text(row.cell(names.indexOf("key")));
-            // A key may consist of whitespace; the export puts it in quotes.
-            if (row.cells().stream().allMatch(String::isBlank) && (name.isEmpty() || !row.hasQuotes())) {
+            boolean isQuotedKey = row.isQuotedKey(names.indexOf("key"));
+            if (!isQuotedKey && row.cells().stream().allMatch(String::isBlank)) {
                 continue;
             }
             int count = row.cells().size();
             boolean hasMore = count > names.size()
                     && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
-            if (name.isEmpty() || hasMore || count <= names.indexOf("value")) {
+            if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
                 throw new UnfitFileException(Fault.CELLS, row.line());
             }
             Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
@@ -149,7 +149,7 @@ final class CsvFile {
         try {
             // Spreadsheets write 60 as 60.0 or 6E+01, too.
             long seconds = new BigDecimal(cell).longValueExact();
-            if (seconds > 0 && seconds <= MOST_SECONDS) {
+            if (seconds > 0 && seconds <= MAX_TTL_SECONDS) {
                 return Optional.of(Duration.ofSeconds(seconds));
             }
         } catch (ArithmeticException | NumberFormatException _) {
@@ -159,9 +159,17 @@ final class CsvFile {
     }
 
     /** One line of the table, which may be several of the text. */
-    private record Row(int line, List<String> cells, boolean hasQuotes) {
+    private record Row(int line, List<String> cells, List<Integer> quotedColumns) {
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";
+        }
+
+        /**
+         * Quotes make even a blank cell a key, as in our export, where the key that equals the prefix has an empty name. An
+         * empty cell does not count in a row that quotes every cell.
+         */
+        boolean isQuotedKey(int column) {
+            return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());
         }
     }
 
@@ -197,7 +205,7 @@ final class CsvFile {
     private static final class RowHandler extends AbstractBaseCsvCallbackHandler<Row> {
         private final boolean isSpaced;
         private final List<String> cells = new ArrayList<>();
-        private boolean hasQuotes;
+        private final List<Integer> quotedColumns = new ArrayList<>();
 
         RowHandler(boolean isSpaced) {
             this.isSpaced = isSpaced;
@@ -207,14 +215,16 @@ final class CsvFile {
         protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
             String cell = new String(buffer, offset, length);
             cells.add(isSpaced && index > 0 && !isQuoted && cell.startsWith(" ") ? cell.substring(1) : cell);
-            hasQuotes |= isQuoted;
+            if (isQuoted) {
+                quotedColumns.add(index);
+            }
         }
 
         @Override
         protected Row buildRecord() {
-            Row row = new Row((int) getStartingLineNumber(), List.copyOf(cells), hasQuotes);
+            Row row = new Row((int) getStartingLineNumber(), List.copyOf(cells), List.copyOf(quotedColumns));
             cells.clear();
-            hasQuotes = false;
+            quotedColumns.clear();
             return row;
         }
     }

@@ -139,11 +139,11 @@ final class ExportDialog extends RequestDialog {
         }
     }
 
-    /** The file beside the one that was typed, with the name that its format wants. */
+    /** Gives the destination the extension of the format, and keeps the rest of what was typed. */
     private void propose(FileFormat wanted) {
-        Path folder = place.path().map(Path::getParent).orElseGet(() -> Path.of(System.getProperty("user.home")));
+        Path path = place.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
-        place.typed().setText(folder.resolve(name + end).toString());
+        place.typed().setText(path.toString().replaceFirst("\\.(json|ya?ml|env|properties|csv)$", "") + end);
     }
 
     private static String name(List<Key> paths) {

@@ -76,6 +76,7 @@ public final class ExportViewModel implements AutoCloseable {
     private Optional<Export> export = Optional.empty();
     private OptionalLong revision = OptionalLong.empty();
     private boolean isRead;
+    private boolean isFormatSelected;
 
     /** Reads nothing yet. */
     public ExportViewModel(SelectionReader keys, char separator, Background background) {
@@ -83,10 +84,15 @@ public final class ExportViewModel implements AutoCloseable {
         this.separator = separator;
         this.background = background;
         this.work = new Latest(background);
-        format.subscribe(this::fit);
+        format.subscribe((_, now) -> {
+            if (!export.map(Export::format).equals(Optional.of(now))) {
+                isFormatSelected = true;
+                fit();
+            }
+        });
     }
 
-    /** The format to write. */
+    /** The format to write. Until the user selects one, reading sets it to one that keeps every key. */
     public ObjectProperty<FileFormat> formatProperty() {
         return format;
     }
@@ -125,14 +131,16 @@ public final class ExportViewModel implements AutoCloseable {
             return;
         }
         ExportSource all = source.orElseThrow();
-        FileFormat wanted = format.get();
+        Optional<FileFormat> selected = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
         dropExport();
         state.set(new State.Preparing());
         run(() -> {
-            Export fitted = FormatFitting.fit(all, wanted, separator);
+            Export fitted = selected.map(one -> FormatFitting.fit(all, one, separator))
+                    .orElseGet(() -> FormatFitting.fitEveryKey(all, separator));
             String beginning = fitted.preview();
             return () -> {
                 export = Optional.of(fitted);
+                format.set(fitted.format());
                 state.set(new State.Ready(fitted.keyCount(), revision, fitted.losses(), beginning));
             };
         });

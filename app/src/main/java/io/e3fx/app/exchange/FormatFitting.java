@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
  */
 final class FormatFitting {
 
+    private static final List<Loss> LOST_KEYS = List.of(Loss.BYTES, Loss.RENAMED, Loss.NAME_TAKEN, Loss.OWN_VALUE);
+
     private final FileFormat format;
     private final char separator;
     private final String filler;
@@ -53,6 +55,18 @@ final class FormatFitting {
             entries.close();
             throw e;
         }
+    }
+
+    /** The keys in the most readable format that neither skips nor renames one. The caller closes the result. */
+    static Export fitEveryKey(ExportSource source, char separator) {
+        for (FileFormat format : List.of(FileFormat.NESTED_JSON, FileFormat.CSV)) {
+            Export export = fit(source, format, separator);
+            if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
+                return export;
+            }
+            export.close();
+        }
+        return fit(source, FileFormat.ETCDCTL, separator);
     }
 
     private void fit(ExportSource source, Spool entries) {

@@ -86,6 +86,26 @@ class ExportViewModelTest {
     }
 
     @Test
+    void theDefaultFormatKeepsEveryKey() {
+        keys.put("/app/a", "1");
+        assertDefault(FileFormat.NESTED_JSON, 1);
+        keys.put("/app/binary", Bytes.of(new byte[] {(byte) 0xff}));
+        assertDefault(FileFormat.CSV, 2);
+        keys.put("/app/nul\0name", "1");
+        assertDefault(FileFormat.ETCDCTL, 3);
+
+        model.formatProperty().set(FileFormat.NESTED_JSON);
+        assertThat(model.formatProperty().get()).isEqualTo(FileFormat.NESTED_JSON);
+        assertThat(ready().losses().count(Loss.BYTES)).isEqualTo(2);
+    }
+
+    private void assertDefault(FileFormat format, int keyCount) {
+        model.read(List.of(Key.of("/app")));
+        assertThat(model.formatProperty().get()).isEqualTo(format);
+        assertThat(ready().keyCount()).isEqualTo(keyCount);
+    }
+
+    @Test
     void aFolderIsMadeAnewOrNotAtAll() throws Exception {
         keys.put("/app/in/a", "1");
         model.formatProperty().set(FileFormat.FOLDER);

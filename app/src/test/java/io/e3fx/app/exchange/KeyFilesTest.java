@@ -224,6 +224,17 @@ class KeyFilesTest {
     }
 
     @Test
+    void ourCsvMayHaveAnEmptyNameAndTheLongestTtl() throws Exception {
+        List<FileEntry> entries = List.of(
+                new FileEntry("", ""),
+                new FileEntry(Bytes.of("a"), Bytes.EMPTY, Optional.of(Duration.ofSeconds(9_000_000_000L))));
+        StringWriter table = new StringWriter();
+        CsvFile.write(entries, table);
+        assertThat(read("t.csv", table.toString()).entries()).isEqualTo(entries);
+        assertRefused("t.csv", "\"key\",\"value\"\n\"\",\"b\"\n", Fault.CELLS, 2);
+    }
+
+    @Test
     void aCommentIsNotTheValueOfAnEmptyVariable() throws Exception {
         assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
                         .entries())

@@ -170,9 +170,7 @@ class RoundTripTest {
                 value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
             }
             Optional<Duration> ttl = random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
-            if (!name.isEmpty()) {
-                entries.put(name, new FileEntry(Bytes.of(name), value, ttl));
-            }
+            entries.put(name, new FileEntry(Bytes.of(name), value, ttl));
         }
         return List.copyOf(entries.values());
     }

@@ -70,8 +70,8 @@ public final class DifferenceSurvey {
     /**
      * Reads a file or a folder of files, then what is here.
      *
-     * @param directory where the keys would be, as a person calls it; a file of etcdctl has whole keys, which are put there only
-     *     when it is not the root
+     * @param directory where the keys would be, as a person calls it; a file of etcdctl has whole keys, which are moved there
+     *     unless all of them are already in it
      */
     public Result ofFile(Path file, String directory, Scope scope, BooleanSupplier isCancelled) {
         Instant now = clock.instant();
@@ -83,8 +83,7 @@ public final class DifferenceSurvey {
         }
         Bytes prefix = naming.prefix(directory);
         Key top = naming.top(prefix);
-        boolean isWhole = contents.naming() == FileContents.Naming.WHOLE && top.isRoot();
-        KeyNaming.Wanted wanted = naming.wanted(contents, isWhole ? Bytes.EMPTY : prefix, top, now);
+        KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
         return planned(
                 Transfer.Kind.TAKE_OVER,
                 new Transfer.Route(top, top),

@@ -40,11 +40,12 @@ record KeyNaming(boolean hasTextPaths, char separator) {
      * @param top the directory into which all go, which is among them unless it is the root
      */
     Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
+        Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
         Losses.Collector losses = new Losses.Collector();
         List<KeyNode> keys = new ArrayList<>();
         Set<Key> directories = new LinkedHashSet<>();
         for (FileEntry entry : contents.entries()) {
-            Bytes name = prefix.concat(entry.name());
+            Bytes name = start.concat(entry.name());
             if (name.isEmpty() || (hasTextPaths && !isInV2(name))) {
                 losses.add(Loss.NAME, entry.name().toString());
             } else if (hasTextPaths && !entry.value().isText()) {
@@ -70,6 +71,18 @@ record KeyNaming(boolean hasTextPaths, char separator) {
             }
         }
         return new Wanted(new Subtree(nodes), losses.losses());
+    }
+
+    /** Whole keys that are all in the directory keep their names. Others move into it, without a doubled separator. */
+    private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, Key top) {
+        List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();
+        if (top.isRoot()
+                || names.stream().allMatch(name -> Key.of(name, separator).isAtOrBelow(top))) {
+            return Bytes.EMPTY;
+        }
+        return names.stream().allMatch(name -> name.indexOf(separator, 0) == 0)
+                ? prefix.slice(0, prefix.size() - 1)
+                : prefix;
     }
 
     /** The v2 API cleans paths, so that other names would be those of other keys. */

@@ -13,6 +13,7 @@ import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -90,6 +91,15 @@ class DifferenceSurveyTest {
                         .map(KeyNode::key))
                 .containsExactly(Key.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
+    }
+
+    @Test
+    void wholeKeysAreMovedOnlyIfTheyAreNotInTheDirectory() throws Exception {
+        String text =
+                "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());
+        assertThat(kinds(ofFile("a.json", text, "/app", Scope.THERE))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/", Scope.THERE))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/copy", Scope.THERE))).containsOnlyKeys("/copy/app/a");
     }
 
     @Test

@@ -42,6 +42,6 @@ class OurSecuredScenariosIT extends SecuredScenarios {
         Driver.curl("-XPUT", url() + "/v2/auth/enable");
         signInWhenPrompted(
                 ClusterAccess.of(Endpoint.parseList(url())).as(new Credentials("root", "wrong"), Accounts.UNKNOWN),
-                "Access denied");
+                "Permission denied. Live updates are paused.");
     }
 }

@@ -38,10 +38,10 @@ class RealEtcdStorageIT extends V3Window {
         connect();
 
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);
-        driver.await("no scan yet", () -> driver.shows("What fills the database?"));
+        driver.await("no scan yet", () -> driver.shows("Storage usage"));
         driver.click("#storage-scan");
-        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values take 65 kB"));
-        assertThat(driver.showsPartly("of the quota of 1.0 MB")).isTrue();
+        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values total 65 kB"));
+        assertThat(driver.showsPartly("of the 1.0 MB quota")).isTrue();
         assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 

@@ -98,7 +98,7 @@ class SnapshotTabIT extends V3Window {
 
         Path data = folder.resolve("member/data");
         openSnapshot(data);
-        assertThat(driver.shows("This file has no SHA-256")).isTrue();
+        assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
         driver.click("#snapshot-localCopy");
         driver.await("the dialog", () -> driver.isUsable("#new-cluster-from"));
         assertThat(driver.robot()

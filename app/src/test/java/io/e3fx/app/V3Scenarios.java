@@ -225,9 +225,9 @@ abstract class V3Scenarios extends V3Window {
                 "what happens",
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
-        assertThat(driver.shows("this window")).isFalse();
+        assertThat(driver.shows("This window")).isFalse();
         driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
-        driver.await("one's own", () -> driver.shows("this window"));
+        driver.await("one's own", () -> driver.shows("This window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
         driver.press(KeyCode.END);

@@ -92,7 +92,7 @@ final class PermissionFields extends VBox {
 
             @Override
             public T fromString(String text) {
-                throw new UnsupportedOperationException("a choice is not typed");
+                throw new UnsupportedOperationException("not editable");
             }
         });
         return choice;

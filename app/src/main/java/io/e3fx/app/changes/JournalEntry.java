@@ -38,7 +38,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
 
     public JournalEntry {
         if (items.isEmpty()) {
-            throw new IllegalArgumentException("an entry has a change");
+            throw new IllegalArgumentException("an entry requires at least one change");
         }
     }
 

@@ -15,7 +15,7 @@ public record JournalLimits(int maxEntries, long maxCharacters, SubtreeReader.Bo
 
     public JournalLimits {
         if (maxEntries < 1 || maxCharacters < 1) {
-            throw new IllegalArgumentException("limits are positive");
+            throw new IllegalArgumentException("limits must be positive");
         }
     }
 

@@ -119,7 +119,7 @@ public final class MutationTask {
     public static TaskFailure failure(GroupWrite failed, Optional<KeyNode> wanted) {
         Key key = failed.write().key();
         return switch (failed.result()) {
-            case WriteResult.Done _ -> throw new IllegalArgumentException("it was applied");
+            case WriteResult.Done _ -> throw new IllegalArgumentException("not a failure");
             case WriteResult.Conflict conflict ->
                 failed.write() instanceof Write.Create
                         ? new TaskFailure.Exists(key)

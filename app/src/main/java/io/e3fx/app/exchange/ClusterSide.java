@@ -99,7 +99,7 @@ final class ClusterSide implements ComparisonSide {
 
             @Override
             public ShownCluster fromString(String text) {
-                throw new UnsupportedOperationException("it is chosen, not typed");
+                throw new UnsupportedOperationException("not editable");
             }
         };
     }

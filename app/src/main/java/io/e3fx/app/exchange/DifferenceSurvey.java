@@ -160,7 +160,7 @@ public final class DifferenceSurvey {
 
     private static Result unread(SubtreeReader.Result result, Key directory) {
         return switch (result) {
-            case SubtreeReader.Result.Read _ -> throw new IllegalArgumentException("it was read");
+            case SubtreeReader.Result.Read _ -> throw new IllegalArgumentException("not a failure");
             case SubtreeReader.Result.TooLarge(int nodes) -> new Result.TooLarge(nodes);
             case SubtreeReader.Result.Missing _ -> new Result.Missing(directory);
             case SubtreeReader.Result.Failed(Problem problem) -> new Result.Failed(problem);

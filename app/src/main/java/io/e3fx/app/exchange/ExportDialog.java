@@ -204,7 +204,7 @@ final class ExportDialog extends RequestDialog {
 
             @Override
             public FileFormat fromString(String text) {
-                throw new UnsupportedOperationException("it is chosen, not typed");
+                throw new UnsupportedOperationException("not editable");
             }
         };
     }

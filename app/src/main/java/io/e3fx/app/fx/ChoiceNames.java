@@ -25,6 +25,6 @@ public final class ChoiceNames<T extends Enum<T>> extends StringConverter<T> {
 
     @Override
     public T fromString(String typed) {
-        throw new UnsupportedOperationException("the choices are not typed");
+        throw new UnsupportedOperationException("not editable");
     }
 }

@@ -65,7 +65,7 @@ public record TreeEntry(
     /** A directory as the API tells it; its time to live is that of when it is asked for. */
     KeyNode asDirectory() {
         if (!isDirectory) {
-            throw new IllegalStateException(key + " is a key, of which only a part is known");
+            throw new IllegalStateException(key + " is not a directory");
         }
         return new KeyNode(
                 key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modRevision, createRevision);

@@ -15,7 +15,7 @@ public record OperationLimits(SubtreeReader.Bounds planned, int requestsInFlight
 
     public OperationLimits {
         if (requestsInFlight < 1 || maxFiles < 1 || maxFileBytes < 1) {
-            throw new IllegalArgumentException("limits are positive");
+            throw new IllegalArgumentException("limits must be positive");
         }
     }
 

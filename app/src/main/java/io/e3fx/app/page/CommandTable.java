@@ -29,7 +29,7 @@ public final class CommandTable {
     /** Sets the action of a command. */
     public CommandTable on(AppCommand command, Runnable action) {
         if (actions.putIfAbsent(command, action) != null) {
-            throw new IllegalArgumentException(command.name() + " has an action already");
+            throw new IllegalArgumentException(command.name() + " already has an action");
         }
         return this;
     }

@@ -110,7 +110,7 @@ final class Search implements Listing {
         private static final long serialVersionUID = 1L;
 
         FullException() {
-            super("enough was found", null, false, false);
+            super("result limit reached", null, false, false);
         }
     }
 }

@@ -26,7 +26,7 @@ public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
     public Deletion {
         keys = List.copyOf(keys);
         if (keys.isEmpty()) {
-            throw new IllegalArgumentException("a deletion has keys");
+            throw new IllegalArgumentException("a deletion requires at least one key");
         }
     }
 

@@ -26,7 +26,7 @@ public final class SubtreeReader {
     public record Bounds(int maxNodes, long maxValueBytes) {
         public Bounds {
             if (maxNodes < 1 || maxValueBytes < 1) {
-                throw new IllegalArgumentException("bounds are positive");
+                throw new IllegalArgumentException("bounds must be positive");
             }
         }
     }
@@ -165,7 +165,7 @@ public final class SubtreeReader {
         private static final long serialVersionUID = 1;
 
         Enough() {
-            super("enough was read", null, false, false);
+            super("read limit reached", null, false, false);
         }
     }
 

@@ -79,7 +79,7 @@ final class PreferencesDialog {
 
             @Override
             public T fromString(String typed) {
-                throw new UnsupportedOperationException("nothing is typed");
+                throw new UnsupportedOperationException("not editable");
             }
         });
         return choice;

@@ -134,7 +134,7 @@ public final class Theme implements AutoCloseable {
             return "data:text/css;base64,"
                     + Base64.getEncoder().encodeToString(larger.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {
-            throw new UncheckedIOException("the style sheet is part of the application", failure);
+            throw new UncheckedIOException("cannot read a bundled style sheet", failure);
         }
     }
 

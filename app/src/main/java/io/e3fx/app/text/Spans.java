@@ -94,7 +94,7 @@ public final class Spans {
                 return this;
             }
             if (count > 0 && partFrom < to[count - 1]) {
-                throw new IllegalArgumentException("parts lie over each other at " + partFrom);
+                throw new IllegalArgumentException("spans overlap at " + partFrom);
             }
             if (count == from.length) {
                 from = Arrays.copyOf(from, count * 2);

@@ -29,7 +29,7 @@ class TextsTest {
     void aVariantHasWordsOfItsOwnWhereThereAreSuch() {
         Texts variant = Texts.load().variant("v3");
 
-        assertThat(variant.get("status.etcdIndex", 5)).isEqualTo("revision 5");
+        assertThat(variant.get("status.etcdIndex", 5)).isEqualTo("Revision 5");
         assertThat(variant.get("status.live")).isEqualTo(Texts.load().get("status.live"));
     }
 

@@ -66,7 +66,7 @@ class SearchViewTest implements SearchView.Actions {
         robot.interact(() -> view.ask(Key.ROOT));
         robot.write("port").push(KeyCode.ENTER);
         await(() -> table(robot).getItems().size() == 3);
-        assertThat(robot.lookup("#search-status").queryLabeled().getText()).isEqualTo("3 found, 5 scanned");
+        assertThat(robot.lookup("#search-status").queryLabeled().getText()).isEqualTo("3 matches, 5 items scanned");
         assertThat(robot.lookup("#search-delete").query().isDisabled()).isTrue();
         robot.clickOn("/app/one");
         assertThat(done).containsExactly("open /app/one");

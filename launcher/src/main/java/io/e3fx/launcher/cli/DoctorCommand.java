@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Check the requirements of a local cluster and suggest fixes.",
             "Checks Java, the data directory, disk speed, free space, alarms, the open file"
-                    + " limit, and ports and the processes that use them."
+                    + " limit, and port conflicts."
         },
         exitCodeListHeading = "%nExit statuses:%n",
         exitCodeList = {"0:a cluster can run", "1:a problem must be fixed first", "2:invalid arguments"},

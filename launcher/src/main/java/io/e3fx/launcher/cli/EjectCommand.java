@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "eject",
         description = {
-            "Export a cluster's member commands as a file for another tool.",
+            "Print the members' command lines for another tool to run.",
             "Use it to run the cluster without e3fx: as a script, a Procfile, a Docker Compose"
                     + " file or systemd units."
         },
@@ -103,7 +103,7 @@ final class EjectCommand implements Callable<Integer> {
             place.console()
                     .err()
                     .println("e3fx: the output refers to the jars in " + build
-                            + ", which the next build removes, because that directory is not writable: "
+                            + ". The next build will delete them, because that directory cannot be marked as in use: "
                             + e.getMessage());
         }
     }

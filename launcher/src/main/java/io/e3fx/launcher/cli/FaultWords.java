@@ -33,9 +33,10 @@ final class FaultWords {
 
     private static String words(MemberFault fault) {
         String what = switch (fault.effect()) {
-            case Effect.Drop() -> fault.isTotal() ? "isolated" : "cut off";
-            case Effect.Refuse() -> fault.isTotal() ? "refused" : "partly refused";
-            case Effect.Delay(Duration by) -> (fault.isTotal() ? "slow by " : "partly slow by ") + TimeSpan.format(by);
+            case Effect.Drop() -> fault.isTotal() ? "isolated" : "partially isolated";
+            case Effect.Refuse() -> fault.isTotal() ? "peer calls rejected" : "some peer calls rejected";
+            case Effect.Delay(Duration by) ->
+                (fault.isTotal() ? "delayed by " : "partially delayed by ") + TimeSpan.format(by);
         };
         // In full seconds, so that what is left of a minute is not told to the millisecond.
         Duration left = Duration.ofSeconds(Math.max(1, fault.remaining().toSeconds()));

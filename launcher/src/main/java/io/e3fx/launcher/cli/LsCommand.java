@@ -96,7 +96,7 @@ final class LsCommand implements Callable<Integer> {
         for (Line line : lines) {
             table.row(List.of(
                     Cell.of(line.known().name()),
-                    Cell.of(line.state(), tone(line.state())),
+                    Cell.of(label(line.state()), tone(line.state())),
                     Cell.of(line.up()
                             .map(up -> up + " of " + line.members().orElseThrow())
                             .orElse("")),
@@ -111,6 +111,15 @@ final class LsCommand implements Callable<Integer> {
                 .flatMap(seen -> seen.layout().members().stream())
                 .map(member -> Integer.toString(member.ports().clientPort()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The text of a state in the table. Scripts depend on the JSON values, so those are never reworded. */
+    private static String label(String state) {
+        return switch (state) {
+            case "damaged" -> "corrupt";
+            case "ending" -> "stopping";
+            default -> state;
+        };
     }
 
     private static AnsiColours.Tone tone(String state) {

@@ -126,7 +126,7 @@ final class MembershipCommands {
     @Command(
             name = "wipe",
             description = {
-                "Delete a member's data and add it again with a new ID.",
+                "Delete a member's data and re-add the member with a new ID.",
                 "Waits until it has caught up. All other members must be healthy."
             },
             exitCodeListHeading = "%nExit statuses:%n",

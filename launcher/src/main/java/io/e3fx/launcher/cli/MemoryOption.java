@@ -14,8 +14,8 @@ final class MemoryOption {
             paramLabel = "SIZE",
             converter = Converter.class,
             description = {
-                "The maximum heap of each member, such as 512m or 8g; stored with the cluster.",
-                "The v3 quota is 571 MiB with 2g and 2.4 GiB with 8g (default: 1/4 of the RAM, up to 2g)."
+                "Maximum heap of each member, such as 512m or 8g (default: 1/4 of the RAM, up to 2g).",
+                "It is stored with the cluster and sets the v3 quota: 571 MiB with 2g, 2.4 GiB with 8g."
             })
     private Optional<MemberMemory> memory = Optional.empty();
 

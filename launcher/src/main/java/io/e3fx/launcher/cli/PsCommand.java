@@ -111,7 +111,7 @@ final class PsCommand implements Callable<Integer> {
         return switch (told.seen().state()) {
             case MemberState.Up _ when told.isServing() -> "Up";
             case MemberState.Up _ when told.stats().isPresent() -> "Up (no leader)";
-            case MemberState.Up _ -> "Up (no answer)";
+            case MemberState.Up _ -> "Up (not responding)";
             case MemberState.Paused _ -> "Paused";
             case MemberState.Stopped _ -> "Stopped";
             case MemberState.Died(var exitCode, var _) -> exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "reset",
         description = {
             "Delete the keys, member identities and logs of a stopped cluster.",
-            "Its size and ports are kept for the next 'up'."
+            "Its member count and ports are kept for the next 'up'."
         },
         footer = {"", "Examples:", "  e3fx reset", "  e3fx reset demo --yes", "  e3fx reset demo --forget"})
 final class ResetCommand implements Callable<Integer> {
@@ -26,7 +26,9 @@ final class ResetCommand implements Callable<Integer> {
     @Mixin
     private final YesOption yes = new YesOption();
 
-    @Option(names = "--forget", description = "Delete the whole cluster directory, including the size and ports.")
+    @Option(
+            names = "--forget",
+            description = "Delete the whole cluster directory, including the member count and ports.")
     private boolean forget;
 
     ResetCommand(CommandContext place) {

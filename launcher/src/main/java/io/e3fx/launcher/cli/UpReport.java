@@ -84,7 +84,8 @@ final class UpReport implements ClusterListener {
     /** Reports the memory that was chosen for a snapshot. */
     synchronized void memoryChosen(MemberMemory size) {
         console.out()
-                .println("Each member may use " + size + " of memory, to hold the snapshot; --memory changes that.");
+                .println("Each member may use " + size
+                        + " of memory so that the snapshot fits. Use --memory to change this.");
     }
 
     @Override
@@ -241,7 +242,7 @@ final class UpReport implements ClusterListener {
      */
     void left(ClusterLayout layout, boolean isNews) {
         stopping.countDown();
-        String line = "The running members were left running: " + nextCommands(layout);
+        String line = "The members are still running: " + nextCommands(layout);
         if (failed) {
             console.err().println(line);
         } else if (isNews) {
@@ -309,7 +310,7 @@ final class UpReport implements ClusterListener {
                 case UNTOLD -> "up";
             };
         } catch (EtcdException _) {
-            return "no answer";
+            return "not responding";
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return "unknown";

@@ -138,7 +138,7 @@ final class ClusterFiles {
     }
 
     void markToStay() throws IOException {
-        AtomicFile.write(stay, "The members go on when their owner ends.\n");
+        AtomicFile.write(stay, "While this file exists, the members keep running after their owner process exits.\n");
     }
 
     void unmarkToStay() throws IOException {

@@ -39,7 +39,7 @@ class CommandHelpTest {
     @Test
     void descriptionsConsistOfWholeSentences() {
         assertThat(descriptions(line()))
-                .contains("Delete a member's data and add it again with a new ID.", "Grant a lease.")
+                .contains("Delete a member's data and re-add the member with a new ID.", "Grant a lease.")
                 .allSatisfy(paragraph -> assertThat(paragraph).endsWith("."));
     }
 

@@ -95,8 +95,7 @@ class DetachedIT {
             assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(up.exitValue()).isZero();
             assertThat(Files.readString(output))
-                    .endsWith(
-                            "The running members were left running: list them with 'e3fx ps', stop them with 'e3fx down'.\n");
+                    .endsWith("The members are still running: list them with 'e3fx ps', stop them with 'e3fx down'.\n");
             assertThat(run("ls").out()).contains("detached", "3 of 3");
         } finally {
             up.destroyForcibly().waitFor();

@@ -27,7 +27,8 @@ class FaultWordsTest {
     @Test
     void eachIsSaidWithItsRemainingTime() {
         assertThat(FaultWords.of(Optional.of(ALL)))
-                .isEqualTo("isolated for 58s, slow by 200ms for 1m30s, partly refused for 1s, clock 5s behind");
+                .isEqualTo(
+                        "isolated for 58s, delayed by 200ms for 1m30s, some peer calls rejected for 1s, clock 5s behind");
         assertThat(FaultWords.of(Optional.of(new MemberFaults(List.of(), Duration.ZERO))))
                 .isEmpty();
         assertThat(FaultWords.of(Optional.empty())).isEmpty();

@@ -143,11 +143,11 @@ class OrdersIT {
             client.set("/slow", "1");
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
         }
-        assertThat(run("ps").out()).containsPattern(follower + " .*Up, slow by 100ms for 1m[0-9]+s ");
+        assertThat(run("ps").out()).containsPattern(follower + " .*Up, delayed by 100ms for 1m[0-9]+s ");
         assertThat(run("ps", "--json").out())
                 .containsOnlyOnce("\"effect\":\"delay\",\"delayMillis\":100,\"peer\":null,");
         assertThat(run("heal").out()).isEqualTo("all members are healed\n");
-        assertThat(run("ps").out()).doesNotContain("slow by");
+        assertThat(run("ps").out()).doesNotContain("delayed by");
     }
 
     @Test

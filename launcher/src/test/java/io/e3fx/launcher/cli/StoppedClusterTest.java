@@ -163,7 +163,8 @@ class StoppedClusterTest {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.delete(folder.resolve("cluster.json.copy"));
 
-        assertThat(run("ls").out()).contains("damaged");
+        assertThat(run("ls").out()).contains("corrupt");
+        assertThat(run("ls", "--json").out()).contains("\"state\":\"damaged\"");
         assertThat(run("ls").status()).isZero();
         for (String command : List.of("ps", "status", "env")) {
             assertThat(run(command, "demo").status()).as(command).isEqualTo(1);
@@ -186,7 +187,7 @@ class StoppedClusterTest {
         CommandRun ran = run("ls");
 
         assertThat(ran.status()).isZero();
-        assertThat(ran.out()).containsPattern("demo +stopped").containsPattern("mended +damaged");
+        assertThat(ran.out()).containsPattern("demo +stopped").containsPattern("mended +corrupt");
         assertThat(run("ps", "mended").err()).contains("is corrupt").hasLineCount(1);
     }
 

@@ -97,7 +97,7 @@ final class Flags {
             FlagTypes.PATH,
             "",
             CLUSTER,
-            "File of 'etcdctl snapshot save' or 'e3fx save' to start a new cluster from; the same for all initial members.");
+            "Bootstrap from this file, written by 'etcdctl snapshot save' or 'e3fx save'; use it on all initial members.");
     static final Flag<Boolean> FORCE_NEW_CLUSTER = used(
             "force-new-cluster",
             FlagTypes.SWITCH,

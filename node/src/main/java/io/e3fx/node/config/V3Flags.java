@@ -26,13 +26,13 @@ final class V3Flags {
             "max-request-bytes",
             FlagTypes.COUNT,
             "1572864",
-            "The maximum size of a v3 request in bytes. Above the default, the heap must be about 36 times as large.");
+            "The maximum size of a v3 request in bytes. A value above the default needs a heap about 36 times that size.");
     static final Flag<Long> QUOTA = used(
             "quota-backend-bytes",
             FlagTypes.INTEGER,
             "0",
-            "Quota for v3 keys and their history in bytes; the smallest among all members"
-                    + " applies. 0: as much as fits.");
+            "Quota for v3 keys and history in bytes; the smallest among all members applies."
+                    + " 0 derives it from the heap.");
     static final Flag<String> COMPACTION_MODE = used(
             "auto-compaction-mode",
             FlagTypes.TEXT,

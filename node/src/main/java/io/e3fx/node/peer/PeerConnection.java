@@ -83,7 +83,7 @@ final class PeerConnection implements AutoCloseable {
             throw new TooLongException(length);
         }
         if (length < 0) {
-            throw new IOException("a message of " + length + " bytes");
+            throw new IOException("invalid message length: " + length);
         }
         byte kind = in.readByte();
         long call = in.readLong();

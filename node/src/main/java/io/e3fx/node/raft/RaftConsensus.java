@@ -301,7 +301,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                                 ? CompletableFuture.failedFuture(
                                         new NotCommittedException(
                                                 NotCommittedException.TOO_LARGE + member
-                                                        + ": raise its --max-request-bytes, and also its heap if it logs a warning about that"))
+                                                        + ": raise its --max-request-bytes, and its heap if its log asks for a larger -Xmx"))
                                 : CompletableFuture.completedFuture(null)))
                 .toArray(CompletableFuture<?>[]::new));
     }

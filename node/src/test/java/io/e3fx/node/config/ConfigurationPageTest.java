@@ -31,10 +31,10 @@ class ConfigurationPageTest {
     private static String row(Flag<?> flag) {
         String defaultText = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
         String meaningAndStatus = switch (flag.treatment()) {
-            case Used used -> used.help() + " | works";
+            case Used used -> used.help() + " | supported";
             case WithoutEffect without -> "No effect: " + without.reason() + ". | accepted with a warning";
             case OfAnotherVersion _ -> throw new IllegalArgumentException(flag.name());
-            case Refused refused -> "Not possible: " + refused.reason() + ". | refused";
+            case Refused refused -> "Unavailable: " + refused.reason() + ". | rejected";
         };
         return "| `%s` | %s | %s |".formatted(flag.name(), defaultText, meaningAndStatus);
     }

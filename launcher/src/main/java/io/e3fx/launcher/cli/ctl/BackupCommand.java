@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code e3fx ctl backup}: refused with what to do instead, whatever its options. */
-@Command(name = "backup", description = "Not supported: stop a member and copy its whole data directory instead.")
+@Command(name = "backup", description = "Not supported: use 'e3fx save', or copy a stopped member's data directory.")
 final class BackupCommand implements Callable<Integer> {
 
     private final CtlCommand ctl;
@@ -35,6 +35,7 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return ctl.fail("backup is not supported: it copies etcd's files, and e3fx members use a different"
-                + " format. Stop a member and copy its whole data directory instead.");
+                + " format. Use 'e3fx save' for a local cluster,"
+                + " or copy a stopped member's whole data directory.");
     }
 }

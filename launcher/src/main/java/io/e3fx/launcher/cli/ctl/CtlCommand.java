@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         name = "ctl",
         description = {
             "Manage keys and members, like etcdctl with ETCDCTL_API=2.",
-            "It has the same commands, options, output and exit statuses.",
+            "Supported commands have the same options, output and exit statuses.",
             "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'."
         },
         synopsisSubcommandLabel = "COMMAND",

@@ -37,14 +37,14 @@ final class RmCommand implements Callable<Integer> {
             description = "Also remove a directory and everything in it.")
     private boolean recursive;
 
-    @Option(names = "--with-value", paramLabel = "VALUE", description = "Only if the current value matches.")
+    @Option(names = "--with-value", paramLabel = "VALUE", description = "Remove the key only if it has this value.")
     private @Nullable String prevValue;
 
     @Option(
             names = "--with-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description = "Only if the current modifiedIndex matches.")
+            description = "Remove the key only if it has this modifiedIndex.")
     private long prevIndex;
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The key or directory.")

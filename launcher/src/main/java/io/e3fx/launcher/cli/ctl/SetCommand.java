@@ -31,14 +31,14 @@ final class SetCommand implements Callable<Integer> {
     @Mixin
     private TtlOption time = new TtlOption();
 
-    @Option(names = "--swap-with-value", paramLabel = "VALUE", description = "Only if the current value matches.")
+    @Option(names = "--swap-with-value", paramLabel = "VALUE", description = "Set the key only if it has this value.")
     private @Nullable String prevValue;
 
     @Option(
             names = "--swap-with-index",
             paramLabel = "INDEX",
             converter = GoTypes.Int.class,
-            description = "Only if the current modifiedIndex matches.")
+            description = "Set the key only if it has this modifiedIndex.")
     private long prevIndex;
 
     @Parameters(paramLabel = "KEY [VALUE]", hideParamSyntax = true, description = "The key and its new value.")

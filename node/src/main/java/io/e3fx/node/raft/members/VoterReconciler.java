@@ -210,7 +210,7 @@ final class VoterReconciler {
             begin("transferring leadership", Optional.empty(), cluster.handOver(staying));
         } else {
             MemberId first = leaving.stream().sorted().findFirst().orElseThrow();
-            log.info("removing a removed member from the voters member={}", first);
+            log.info("removing a former member from the voters member={}", first);
             begin("removing voter " + first, Optional.empty(), ratis.removeVoter(configuration.current(), first));
         }
     }
@@ -244,7 +244,7 @@ final class VoterReconciler {
             log.info("learner is reachable, replicating the log member={}", member.id());
             begin("adding listener " + member.id(), Optional.of(member.id()), ratis.addListener(voters, member));
         } else {
-            log.info("member is reachable, catching it up to become a voter member={}", member.id());
+            log.info("member is reachable, replicating the log before it becomes a voter member={}", member.id());
             begin("adding voter " + member.id(), Optional.of(member.id()), ratis.addVoter(voters, member));
         }
     }

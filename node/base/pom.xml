@@ -8,4 +8,8 @@
   <properties>
     <test.forks>1</test.forks>
   </properties>
+
+  <dependencies>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+  </dependencies>
 </project>

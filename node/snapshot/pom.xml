@@ -12,6 +12,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId></dependency>
   </dependencies>
 </project>

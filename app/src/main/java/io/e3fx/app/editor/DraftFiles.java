@@ -1,6 +1,7 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Digests;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -133,11 +132,7 @@ final class DraftFiles {
     /** A key may be longer than a file's name and hold what no file's name may. */
     private Path file(Key key) {
         String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_16BE));
-            return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));
+        return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
     }
 }

@@ -2,11 +2,11 @@ package io.e3fx.app.editor;
 
 import io.e3fx.app.compare.MergeProgress;
 import io.e3fx.app.session.Format1;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.JsonStyle;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.e3fx.app.health;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.members.ByteSizes;
 import io.e3fx.launcher.client.Maintenance.Alarm;
+import io.e3fx.text.Sizes;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -29,9 +29,9 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                         "nearQuota",
                         full.member(),
                         100 * full.bytes() / full.quotaBytes(),
-                        ByteSizes.text(full.bytes(), texts),
-                        ByteSizes.text(full.quotaBytes(), texts),
-                        ByteSizes.text(full.bytesInUse(), texts));
+                        Sizes.text(full.bytes()),
+                        Sizes.text(full.quotaBytes()),
+                        Sizes.text(full.bytesInUse()));
             case Finding.Unreachable(var members) -> words.of("unreachable", list(members));
             case Finding.Unstarted(var members) -> words.of("unstarted", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));

@@ -11,6 +11,7 @@ import io.e3fx.app.session.ClusterMaintenance.Overview;
 import io.e3fx.app.session.ClusterMaintenance.Told;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.text.Sizes;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -115,8 +116,8 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         table.getColumns().add(column("member", 160, told -> told.member().name()));
         table.getColumns().add(column("role", 140, this::role));
         table.getColumns().add(column("version", 100, told -> of(told, Maintenance.Status::version)));
-        table.getColumns().add(column("bytes", 140, told -> of(told, one -> model.size(one.bytes()))));
-        table.getColumns().add(column("inUse", 140, told -> of(told, one -> model.size(one.bytesInUse()))));
+        table.getColumns().add(column("bytes", 140, told -> of(told, one -> Sizes.text(one.bytes()))));
+        table.getColumns().add(column("inUse", 140, told -> of(told, one -> Sizes.text(one.bytesInUse()))));
         table.getColumns().add(column("quota", 200, this::quota));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
@@ -141,7 +142,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         }
         return quota.getAsLong() == Long.MAX_VALUE
                 ? texts.get("maintenance.quota.none")
-                : model.size(quota.getAsLong());
+                : Sizes.text(quota.getAsLong());
     }
 
     private String role(Told told) {

@@ -12,6 +12,7 @@ import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.text.Sizes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -261,7 +262,8 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 texts.get("maintenance.RECLAIM.unreachable", String.join(", ", members));
             case Result.OverQuota(String member, long bytes, long quotaBytes) ->
                 texts.join(
-                        texts.get("maintenance.RECLAIM.overQuota", member, size(bytes), size(quotaBytes)), done.get());
+                        texts.get("maintenance.RECLAIM.overQuota", member, Sizes.text(bytes), Sizes.text(quotaBytes)),
+                        done.get());
             case Result.Disarmed(boolean isQuotaKnown) ->
                 texts.join(
                         texts.get(
@@ -279,12 +281,10 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     private String sizes(Defragmented member) {
         return texts.get(
-                "maintenance.DEFRAGMENT.done", member.member(), size(member.bytesBefore()), size(member.bytesAfter()));
-    }
-
-    /** So many bytes in the unit that fits. */
-    String size(long bytes) {
-        return ByteSizes.text(bytes, texts);
+                "maintenance.DEFRAGMENT.done",
+                member.member(),
+                Sizes.text(member.bytesBefore()),
+                Sizes.text(member.bytesAfter()));
     }
 
     /** Carries the steps to the FX thread. */

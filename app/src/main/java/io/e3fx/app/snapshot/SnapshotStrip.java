@@ -4,11 +4,11 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.members.ByteSizes;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Sizes;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -36,7 +36,7 @@ public final class SnapshotStrip extends VBox {
                         "snapshot.facts",
                         snapshot.revision(),
                         snapshot.compactedRevision(),
-                        ByteSizes.text(snapshot.databaseBytes(), texts),
+                        Sizes.text(snapshot.databaseBytes()),
                         snapshot.keyCount()),
                 "remark");
         facts.setId("snapshot-facts");

@@ -2,6 +2,7 @@ package io.e3fx.app.storage;
 
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.launcher.usage.Space;
+import io.e3fx.text.Sizes;
 import javafx.geometry.Orientation;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -38,7 +39,7 @@ final class SpacePane extends VBox {
         }
         space.limitBytes().ifPresent(limit -> {
             long left = Math.max(0, limit - space.databaseBytes());
-            add(bar, legend, new Segment("left", left), texts.get("part.left", texts.size(left)));
+            add(bar, legend, new Segment("left", left), texts.get("part.left", Sizes.text(left)));
         });
         getChildren().addAll(heading, bar, legend);
     }

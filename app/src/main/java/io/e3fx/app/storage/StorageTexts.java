@@ -1,7 +1,6 @@
 package io.e3fx.app.storage;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.members.ByteSizes;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.Bytes;
@@ -10,18 +9,14 @@ import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.usage.Space;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Sizes;
 import java.util.Locale;
 
 /** The text of the Storage page. */
 record StorageTexts(Texts texts, ProblemTexts problems) {
-    private static final int KILOBYTE = 1_000;
 
     String get(String name, Object... arguments) {
         return texts.get("storage." + name, arguments);
-    }
-
-    String size(long bytes) {
-        return bytes < KILOBYTE ? get("bytes", bytes) : ByteSizes.text(bytes, texts);
     }
 
     /** The name of a node without the prefix of its parent. */
@@ -38,21 +33,21 @@ record StorageTexts(Texts texts, ProblemTexts problems) {
 
     /** The whole name, and the figures on a second line. */
     String details(UsageNode node) {
-        return name(node, Bytes.EMPTY) + "\n" + get("details", size(node.bytes()), node.keys())
-                + (node.historyBytes() > 0 ? "\n" + get("details.history", size(node.historyBytes())) : "");
+        return name(node, Bytes.EMPTY) + "\n" + get("details", Sizes.text(node.bytes()), node.keys())
+                + (node.historyBytes() > 0 ? "\n" + get("details.history", Sizes.text(node.historyBytes())) : "");
     }
 
     String summary(Usage usage) {
         UsageNode root = usage.root();
         return texts.join(
-                get("summary", root.keys(), size(root.bytes()), usage.revision()),
+                get("summary", root.keys(), Sizes.text(root.bytes()), usage.revision()),
                 root.name().isEmpty() ? "" : get("prefixOnly", root.name()),
                 usage.isRestricted() ? get("restricted") : "",
                 usage.space().isEmpty() ? get("noSpace") : "");
     }
 
     String database(Usage usage, Space space) {
-        String size = size(space.databaseBytes());
+        String size = Sizes.text(space.databaseBytes());
         String database = usage.member()
                 .map(member -> get("database.member", size, member))
                 .orElseGet(() -> get("database.file", size));
@@ -61,11 +56,11 @@ record StorageTexts(Texts texts, ProblemTexts problems) {
         }
         long limit = space.limitBytes().getAsLong();
         String quota = space.quotaBytes().isPresent() ? "quota" : usage.isSnapshot() ? "quota.file" : "quota.unknown";
-        return texts.join(database, get(quota, (double) space.databaseBytes() / limit, size(limit)));
+        return texts.join(database, get(quota, (double) space.databaseBytes() / limit, Sizes.text(limit)));
     }
 
     String part(Space.Part part) {
-        return get("part." + id(part.kind()), size(part.bytes()));
+        return get("part." + id(part.kind()), Sizes.text(part.bytes()));
     }
 
     static String id(Space.Kind kind) {

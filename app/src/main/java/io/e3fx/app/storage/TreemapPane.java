@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -220,7 +221,7 @@ final class TreemapPane extends BorderPane {
         pen.strokeRect(tile.x(), tile.y(), tile.width(), tile.height());
         if (tile.width() > MIN_LABEL_WIDTH && tile.height() > headHeight) {
             String name = tree.name(placed.item);
-            String whole = name + "  " + texts.size(node.totalBytes());
+            String whole = name + "  " + Sizes.text(node.totalBytes());
             double maxWidth = tile.width() - 2 * PADDING;
             pen.setFill(textInk.getFill());
             pen.fillText(

@@ -7,6 +7,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,9 +42,9 @@ final class UsageTable extends TreeTableView<UsageNode> {
         names.setPrefWidth(NAME_WIDTH);
         names.setCellValueFactory(cell -> new ReadOnlyObjectWrapper<>(name(cell.getValue())));
         getColumns().add(names);
-        addColumn("column.size", UsageNode::bytes, texts::size);
+        addColumn("column.size", UsageNode::bytes, Sizes::text);
         if (hasHistory) {
-            addColumn("column.history", UsageNode::historyBytes, texts::size);
+            addColumn("column.history", UsageNode::historyBytes, Sizes::text);
         }
         setRowFactory(_ -> {
             TreeTableRow<UsageNode> row = new TreeTableRow<>();

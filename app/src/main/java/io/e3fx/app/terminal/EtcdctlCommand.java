@@ -1,6 +1,6 @@
 package io.e3fx.app.terminal;
 
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.io.IOException;
 import java.util.ArrayList;

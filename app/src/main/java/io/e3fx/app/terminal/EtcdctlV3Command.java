@@ -1,8 +1,8 @@
 package io.e3fx.app.terminal;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.e3fx.app.terminal;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.util.Optional;
 import java.util.regex.Matcher;

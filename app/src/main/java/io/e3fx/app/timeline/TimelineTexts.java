@@ -2,6 +2,7 @@ package io.e3fx.app.timeline;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.timeline.TimelineEvent.WriteGap;
+import io.e3fx.text.Sizes;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -12,8 +13,6 @@ import java.util.stream.Collectors;
 record TimelineTexts(Texts texts) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final int KIB = 1 << 10;
-    private static final int MIB = 1 << 20;
 
     static String time(Instant at) {
         return TIME.format(at.atZone(ZoneId.systemDefault()));
@@ -60,7 +59,7 @@ record TimelineTexts(Texts texts) {
             case REVISIONS -> get("unit.perSecond", rounded);
             case STATUS_LATENCY, WRITE_LATENCY -> get("unit.millis", rounded);
             case LAG -> get("unit.entries", rounded);
-            case DB_SIZE -> value < MIB ? get("unit.kib", value / KIB) : get("unit.mib", value / MIB);
+            case DB_SIZE -> Sizes.text(Math.round(value));
         };
     }
 

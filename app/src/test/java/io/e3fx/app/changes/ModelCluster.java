@@ -3,7 +3,7 @@ package io.e3fx.app.changes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -7,7 +7,7 @@ import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.files.UnfitFileException.Fault;
 import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.session.WriteCaution;
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.util.Arrays;
 import java.util.List;

@@ -86,7 +86,7 @@ class MaintenanceViewTest {
     void theSizesBeforeAndAfterAreTold(FxRobot robot) {
         show(robot);
         robot.interact(model::defragment);
-        assertThat(shows(robot, "etcd2: 20.0 MB \u2192 500 kB.   etcd1: 20.0 MB"))
+        assertThat(shows(robot, "etcd2: 19 MiB \u2192 488 KiB.   etcd1: 19 MiB"))
                 .isTrue();
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.bench.BenchResult;
 import io.e3fx.launcher.bench.Load;
 import io.e3fx.launcher.bench.MeasuredCluster;
@@ -8,7 +9,6 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;

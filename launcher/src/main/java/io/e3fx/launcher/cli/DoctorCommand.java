@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.MachineCheck;
 import io.e3fx.launcher.cluster.MachineFinding;
 import java.util.ArrayList;

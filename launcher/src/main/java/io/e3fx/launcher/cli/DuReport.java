@@ -1,12 +1,13 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.usage.Space;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,9 +81,9 @@ record DuReport(Usage usage, int depth, int top) {
 
     private void row(Table table, UsageNode node, long count, String name) {
         List<String> cells =
-                new ArrayList<>(List.of(Amounts.bytes(node.bytes()), String.format(Locale.ROOT, "%,d", count), name));
+                new ArrayList<>(List.of(Sizes.text(node.bytes()), String.format(Locale.ROOT, "%,d", count), name));
         if (usage.isSnapshot()) {
-            cells.add(1, Amounts.bytes(node.historyBytes()));
+            cells.add(1, Sizes.text(node.historyBytes()));
         }
         table.row(cells.stream().map(Table.Cell::of).toList());
     }
@@ -90,11 +91,11 @@ record DuReport(Usage usage, int depth, int top) {
     private List<String> space(Space space) {
         List<String> lines = new ArrayList<>();
         lines.add("Database" + usage.member().map(member -> " of " + member).orElse("") + ": "
-                + Amounts.bytes(space.databaseBytes()) + ", " + quota(space));
+                + Sizes.text(space.databaseBytes()) + ", " + quota(space));
         for (Space.Part part : space.parts()) {
             lines.add(String.format(
                     "  %-10s %s%s",
-                    Amounts.bytes(part.bytes()), name(part.kind()), part.kind().isEstimate() ? " (estimate)" : ""));
+                    Sizes.text(part.bytes()), name(part.kind()), part.kind().isEstimate() ? " (estimate)" : ""));
         }
         return lines;
     }
@@ -106,8 +107,8 @@ record DuReport(Usage usage, int depth, int top) {
         long limit = space.limitBytes().getAsLong();
         String share = String.format(Locale.ROOT, "%.1f%% of ", 100.0 * space.databaseBytes() / limit);
         return space.quotaBytes().isPresent()
-                ? share + "the quota of " + Amounts.bytes(limit)
-                : share + "etcd's default quota of " + Amounts.bytes(limit)
+                ? share + "the quota of " + Sizes.text(limit)
+                : share + "etcd's default quota of " + Sizes.text(limit)
                         + (usage.isSnapshot() ? " (a snapshot has no quota)" : " (the actual quota is unknown)");
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
 import io.e3fx.launcher.experiment.Observation;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.admin.MemberFault;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.admin.MemberFaults;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.TimeSpan;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import io.e3fx.launcher.client.http.JsonStyle;
+import io.e3fx.json.JsonStyle;
 import picocli.CommandLine.Option;
 
 /**

@@ -1,12 +1,13 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -101,7 +102,7 @@ final class LsCommand implements Callable<Integer> {
                             .map(up -> up + " of " + line.members().orElseThrow())
                             .orElse("")),
                     Cell.of(ports(line)),
-                    Cell.of(Amounts.bytes(line.bytes()))));
+                    Cell.of(Sizes.text(line.bytes()))));
         }
         return table;
     }

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.ProcessMemory;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.text.Durations;
+import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -89,7 +90,7 @@ final class PsCommand implements Callable<Integer> {
                     Cell.of(text(told.raftIndex())),
                     Cell.of(
                             line.memoryBytes().isPresent()
-                                    ? Amounts.bytes(line.memoryBytes().getAsLong())
+                                    ? Sizes.text(line.memoryBytes().getAsLong())
                                     : ""),
                     Cell.of(line.uptime().map(Durations::text).orElse("")),
                     Cell.of(ports.clientPort() + " (clients), " + ports.peerPort() + " (peers)")));

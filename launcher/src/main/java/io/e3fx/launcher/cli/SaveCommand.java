@@ -4,6 +4,7 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,9 +74,7 @@ final class SaveCommand implements Callable<Integer> {
                 known.save(file);
             }
         }
-        place.console()
-                .out()
-                .println(known.name() + ": saved to " + file + " (" + Amounts.bytes(Files.size(file)) + ")");
+        place.console().out().println(known.name() + ": saved to " + file + " (" + Sizes.text(Files.size(file)) + ")");
         return ExitCode.OK;
     }
 }

@@ -1,14 +1,15 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.admin.SpaceQuota;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Keeping;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -150,7 +151,7 @@ final class StatusCommand implements Callable<Integer> {
         lines.add("  Data        "
                 + report.known().folder()
                 + " ("
-                + Amounts.bytes(report.known().sizeBytes())
+                + Sizes.text(report.known().sizeBytes())
                 + ")");
         return lines;
     }

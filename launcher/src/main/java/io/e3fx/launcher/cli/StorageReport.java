@@ -1,10 +1,11 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.admin.SpaceQuota;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,7 @@ final class StorageReport {
     }
 
     static String usage(SpaceQuota quota) {
-        return Amounts.bytes(quota.usedBytes()) + " of " + Amounts.bytes(quota.quotaBytes()) + ", including history";
+        return Sizes.text(quota.usedBytes()) + " of " + Sizes.text(quota.quotaBytes()) + ", including history";
     }
 
     static JsonObject json(StorageStatus storage) {

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.text.Sizes;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
@@ -28,8 +29,8 @@ final class YesOption {
         }
         confirm(
                 place,
-                "the data of cluster '" + known.name() + "' (" + Amounts.bytes(known.sizeBytes()) + " in "
-                        + known.folder() + ")");
+                "the data of cluster '" + known.name() + "' (" + Sizes.text(known.sizeBytes()) + " in " + known.folder()
+                        + ")");
     }
 
     /**

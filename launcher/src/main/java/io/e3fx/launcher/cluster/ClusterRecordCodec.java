@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.JsonStyle;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.cluster.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.files.Digests;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -81,7 +81,7 @@ public final class NodeCache {
      * @throws IOException when the jars or the Java's classes cannot be read
      */
     static Path file(Path nodeLib, Path javaHome) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         digest.update(System.getProperty("java.vm.version").getBytes(UTF_8));
         List<Path> files = new ArrayList<>(jars(nodeLib));
         files.add(nodeLib.resolve(NodeRuntime.JVM_OPTIONS));
@@ -104,14 +104,6 @@ public final class NodeCache {
             return files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()
                     .toList();
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

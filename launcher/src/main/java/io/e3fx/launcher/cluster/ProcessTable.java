@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.JsonStyle;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

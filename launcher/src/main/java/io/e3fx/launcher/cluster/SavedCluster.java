@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Digests;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -76,7 +76,7 @@ public record SavedCluster(Path file) {
             if (head[WORD.length] > NEWEST_FORM) {
                 throw new ClusterException(file + " was saved by a newer version of e3fx");
             }
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Digests.sha256();
             digest.update(head);
             long left = Files.size(file) - head.length - DIGEST_BYTES;
             while (left > 0) {
@@ -89,8 +89,6 @@ public record SavedCluster(Path file) {
             }
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.RealEtcdCluster;

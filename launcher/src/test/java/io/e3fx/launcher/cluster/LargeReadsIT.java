@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import io.e3fx.messages.CompactionRequest;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.MessageJson;

@@ -1,4 +1,4 @@
-/** Durations as text, and suggestions for mistyped words. */
+/** Durations, sizes and Go literals as text, and suggestions for mistyped words. */
 @NullMarked
 package io.e3fx.text;
 

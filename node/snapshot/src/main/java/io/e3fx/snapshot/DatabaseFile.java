@@ -2,6 +2,7 @@ package io.e3fx.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.e3fx.files.Digests;
 import io.e3fx.snapshot.SnapshotException.Reason;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -162,7 +162,7 @@ final class DatabaseFile implements Closeable {
     }
 
     boolean hashMatches() throws IOException, InterruptedException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         long end = length - HASH_BYTES;
         for (long done = 0; done < end; done += BUFFER_BYTES) {
             digest.update(read(done, (int) Math.min(BUFFER_BYTES, end - done)));
@@ -190,14 +190,6 @@ final class DatabaseFile implements Closeable {
     static void checkInterrupted() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.snapshot;
 
+import io.e3fx.files.Digests;
 import io.e3fx.snapshot.BoltWriter.Pair;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import java.util.SortedMap;
 public final class SnapshotStream extends InputStream {
     private final BoltWriter pages;
     private final long databaseBytes;
-    private final MessageDigest digest = DatabaseFile.sha256();
+    private final MessageDigest digest = Digests.sha256();
     private ByteBuffer current;
     private boolean isHashWritten;
 

@@ -1,8 +1,7 @@
 package io.e3fx.node.cluster;
 
+import io.e3fx.files.Digests;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -12,12 +11,7 @@ final class Identifiers {
 
     /** The first eight bytes of the SHA-1 of {@code content}, big-endian. */
     static long firstBytesOfSha1(byte[] content) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(content))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime has no SHA-1", e);
-        }
+        return ByteBuffer.wrap(Digests.sha1().digest(content)).getLong();
     }
 
     /** Lower-case hex without leading zeros; zero is "0". */

@@ -1,5 +1,6 @@
 package io.e3fx.node.machine;
 
+import io.e3fx.files.Digests;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.v2.Auth;
@@ -16,7 +17,6 @@ import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,8 @@ public final class AppliedCodec {
 
     /** Writes a snapshot to {@code target}, which is flushed but neither forced nor closed. */
     public static void write(Applied applied, OutputStream target) throws IOException {
-        DigestOutputStream digested = new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), sha256());
+        DigestOutputStream digested =
+                new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), Digests.sha256());
         Encoder out = new Encoder(digested);
         digested.write(MAGIC);
         State state = applied.state();
@@ -84,7 +85,7 @@ public final class AppliedCodec {
     }
 
     private static Applied readWhole(InputStream source, Heap heap) throws IOException {
-        DigestInputStream digested = new DigestInputStream(new BufferedInputStream(source, 1 << 16), sha256());
+        DigestInputStream digested = new DigestInputStream(new BufferedInputStream(source, 1 << 16), Digests.sha256());
         Decoder in = new Decoder(digested);
         if (!Arrays.equals(digested.readNBytes(MAGIC.length), MAGIC)) {
             throw new CorruptDataException("not an e3fx snapshot");
@@ -138,13 +139,5 @@ public final class AppliedCodec {
             counts = counts.with(in.constant(Action.class), in.number(), in.number());
         }
         return counts;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

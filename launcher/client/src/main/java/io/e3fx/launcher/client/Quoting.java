@@ -1,15 +1,11 @@
 package io.e3fx.launcher.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.e3fx.text.GoFormat;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.text.Normalizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes bytes as a Go string literal in which every character is visible, and reads such a literal. */
 final class Quoting {
@@ -49,21 +45,13 @@ final class Quoting {
     }
 
     static String quoted(byte[] bytes) {
-        StringBuilder out = new StringBuilder("\"");
-        CharsetDecoder decoder = UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer valid = CharBuffer.allocate(bytes.length);
-        while (in.hasRemaining()) {
-            CoderResult result = decoder.decode(in, valid.clear(), true);
-            String text = valid.flip().toString();
+        return GoFormat.quoted(bytes, text -> {
             // Text that is not in NFC looks like the text that is.
             boolean isNormalized = Normalizer.isNormalized(text, Normalizer.Form.NFC);
-            text.codePoints().forEach(codePoint -> out.append(escaped(codePoint, isNormalized)));
-            for (int i = result.isError() ? result.length() : 0; i > 0; i--) {
-                out.append("\\x%02x".formatted(in.get()));
-            }
-        }
-        return out.append('"').toString();
+            return text.codePoints()
+                    .mapToObj(codePoint -> escaped(codePoint, isNormalized))
+                    .collect(Collectors.joining());
+        });
     }
 
     private static String escaped(int codePoint, boolean isNormalized) {

@@ -1,8 +1,9 @@
 package io.e3fx.launcher.cli.ctl;
 
+import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyNode;
-import java.time.Instant;
+import io.e3fx.text.GoFormat;
 import java.util.Optional;
 
 /** The JSON that {@code -o json} prints: every field that etcdctl knows, in its order, whatever the member sent. */
@@ -12,8 +13,7 @@ final class JsonOutput {
 
     static String response(Event event) {
         StringBuilder json = new StringBuilder();
-        json.append("{\"action\":");
-        string(event.action().wireName(), json);
+        json.append("{\"action\":").append(JsonStyle.GO.write(event.action().wireName()));
         json.append(",\"node\":");
         node(event.node(), json);
         json.append(",\"prevNode\":");
@@ -28,13 +28,11 @@ final class JsonOutput {
 
     // A key fits into a request line of 4 KB, so a tree has at most 2000 levels.
     private static void node(KeyNode node, StringBuilder json) {
-        json.append("{\"key\":");
-        string(Output.key(node), json);
+        json.append("{\"key\":").append(JsonStyle.GO.write(Output.key(node)));
         if (node.isDirectory()) {
             json.append(",\"dir\":true");
         }
-        json.append(",\"value\":");
-        string(Output.value(node), json);
+        json.append(",\"value\":").append(JsonStyle.GO.write(Output.value(node)));
         json.append(",\"nodes\":");
         if (node.nodes().isEmpty()) {
             json.append("null");
@@ -50,43 +48,12 @@ final class JsonOutput {
         json.append(",\"createdIndex\":").append(node.createRevision());
         json.append(",\"modifiedIndex\":").append(node.modRevision());
         node.expiration()
-                .ifPresent(time ->
-                        json.append(",\"expiration\":\"").append(time(time)).append('"'));
+                .ifPresent(time -> json.append(",\"expiration\":\"")
+                        .append(GoFormat.time(time))
+                        .append('"'));
         node.ttl()
                 .filter(ttl -> !ttl.isZero())
                 .ifPresent(ttl -> json.append(",\"ttl\":").append(ttl.toSeconds()));
         json.append('}');
-    }
-
-    /** RFC 3339 with as many digits of the fraction as are needed, at most 9. */
-    static String time(Instant time) {
-        return time.toString().replaceFirst("(\\.[0-9]*?)0+Z$", "$1Z").replaceFirst("\\.Z$", "Z");
-    }
-
-    /** A JSON string with the escapes that Go writes. */
-    static void string(String text, StringBuilder json) {
-        json.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"', '\\' -> json.append('\\').append(c);
-                case '\n' -> json.append("\\n");
-                case '\r' -> json.append("\\r");
-                case '\t' -> json.append("\\t");
-                case '<', '>', '&', '\u2028', '\u2029' -> escape(c, json);
-                default -> {
-                    if (c < ' ') {
-                        escape(c, json);
-                    } else {
-                        json.append(c);
-                    }
-                }
-            }
-        }
-        json.append('"');
-    }
-
-    private static void escape(char c, StringBuilder json) {
-        json.append(String.format("\\u%04x", (int) c));
     }
 }

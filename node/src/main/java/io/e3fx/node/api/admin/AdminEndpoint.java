@@ -1,16 +1,17 @@
 package io.e3fx.node.api.admin;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.Api;
-import io.e3fx.node.api.http.ContentType;
-import io.e3fx.node.api.http.EtcdJson;
-import io.e3fx.node.api.http.GoText;
 import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.faults.FaultInjection;
-import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.EtcdApi;
@@ -20,18 +21,17 @@ import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.RaftDetails;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.stats.HttpMetrics;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
+import io.e3fx.text.GoFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * {@code /e3fx/v1/admin}: operations beyond etcd's API (docs/administration.md). Errors are {@code {"message":...}}.
@@ -93,47 +93,32 @@ public final class AdminEndpoint implements Api {
     }
 
     private void auth(ServerExchange exchange) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            EtcdApi.unprotected(state()).ifPresent(api -> json.writeStringProperty("unprotectedKeyspace", api.text()));
-            json.writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        Optional<String> keyspace = EtcdApi.unprotected(state()).map(EtcdApi::text);
+        exchange.answerJson(
+                200, JsonObject.EMPTY.with("unprotectedKeyspace", keyspace).withoutNulls());
     }
 
     private void quota(ServerExchange exchange) {
         State state = state();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeNumberProperty("usedBytes", state.v3().bytes());
-            json.writeNumberProperty("quotaBytes", state.v3QuotaBytes());
-            json.writeArrayPropertyStart("alarms");
-            state.v3().spaceQuota().alarms().stream()
-                    .map(alarm -> alarm.kind().name())
-                    .distinct()
-                    .forEach(json::writeString);
-            json.writeEndArray().writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        List<String> alarms = state.v3().spaceQuota().alarms().stream()
+                .map(alarm -> alarm.kind().name())
+                .distinct()
+                .toList();
+        JsonObject json = JsonObject.EMPTY
+                .with("usedBytes", state.v3().bytes())
+                .with("quotaBytes", state.v3QuotaBytes())
+                .with("alarms", alarms);
+        exchange.answerJson(200, json);
     }
 
     /** Takes the path of a write, whatever auth and alarms allow, and changes no key or revision. */
     private void barrier(ServerExchange exchange) {
         exchange.whenDone(
                 member.consensus().propose(new Command.Barrier(member.clock().instant())),
-                committed -> exchange.answer(
-                        200, ContentType.JSON, raftIndex(committed.applied().raftIndex())),
+                committed -> exchange.answerJson(
+                        200,
+                        JsonObject.EMPTY.with("raftIndex", committed.applied().raftIndex())),
                 failure -> answerFailure(exchange, failure));
-    }
-
-    private static ByteBuffer raftIndex(long raftIndex) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject().writeNumberProperty("raftIndex", raftIndex).writeEndObject();
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
     }
 
     private void makeLeader(ServerExchange exchange) {
@@ -150,7 +135,7 @@ public final class AdminEndpoint implements Api {
         LOG.info("leadership transfer requested member={}", leader);
         exchange.whenDone(
                 member.administration().makeLeader(leader),
-                leadership -> exchange.answer(200, ContentType.JSON, leader(leadership)),
+                leadership -> exchange.answerJson(200, leader(leadership)),
                 failure -> answerFailure(exchange, failure));
     }
 
@@ -166,16 +151,6 @@ public final class AdminEndpoint implements Api {
         }
     }
 
-    private static ByteBuffer leader(Leadership leadership) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            writeLeader(json, leadership);
-            json.writeEndObject();
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
-    }
-
     private void takeSnapshot(ServerExchange exchange) {
         LOG.info("snapshot requested");
         boolean isOfAll = exchange.target().query().equals("quorum=true");
@@ -183,19 +158,10 @@ public final class AdminEndpoint implements Api {
                 isOfAll ? member.consensus().readBarrier() : CompletableFuture.completedFuture(null);
         exchange.whenDone(
                 before.thenCompose(_ -> member.administration().takeSnapshot()),
-                snapshot -> exchange.answer(200, ContentType.JSON, snapshot(snapshot)),
+                snapshot -> exchange.answerJson(
+                        200,
+                        JsonObject.EMPTY.with("raftIndex", snapshot.raftIndex()).with("file", snapshot.file())),
                 failure -> answerFailure(exchange, failure));
-    }
-
-    private static ByteBuffer snapshot(Administration.Snapshot snapshot) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeNumberProperty("raftIndex", snapshot.raftIndex());
-            json.writeStringProperty("file", snapshot.file().toString());
-            json.writeEndObject();
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
     }
 
     private static void answerFailure(ServerExchange exchange, Throwable failure) {
@@ -215,36 +181,29 @@ public final class AdminEndpoint implements Api {
 
     private void details(ServerExchange exchange) {
         Leadership leadership = member.consensus().leadership();
-        List<ClusterMember> members = state().membership().members();
+        Map<Boolean, List<String>> byIsLearner = state().membership().members().stream()
+                .collect(partitioningBy(
+                        ClusterMember::isLearner, mapping(one -> one.id().text(), toList())));
         RaftDetails details = member.administration().details();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeStringProperty("member", member.self().id().text());
-            json.writeStringProperty("role", leadership.role().name().toLowerCase(Locale.ROOT));
-            writeLeader(json, leadership);
-            json.writeStringProperty("leaderSince", GoText.time(leadership.since()));
-            json.writeNumberProperty("leaderChanges", details.leaderChanges());
-            json.writeNumberProperty("uptimeMillis", uptime().toMillis());
-            json.writeNumberProperty("etcdIndex", state().v2().store().etcdIndex());
-            write(json, details.log());
-            json.writeName("proposals").writeStartObject();
-            json.writeNumberProperty("pending", details.proposals().pending());
-            json.writeNumberProperty("failed", details.proposals().failed());
-            json.writeEndObject();
-            json.writeName("followers").writeStartArray();
-            details.followers().forEach(follower -> write(json, follower));
-            json.writeEndArray().writeArrayPropertyStart("voters");
-            members.stream()
-                    .filter(one -> !one.isLearner())
-                    .forEach(one -> json.writeString(one.id().text()));
-            json.writeEndArray().writeArrayPropertyStart("learners");
-            members.stream()
-                    .filter(ClusterMember::isLearner)
-                    .forEach(one -> json.writeString(one.id().text()));
-            json.writeEndArray().writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        JsonObject proposals = JsonObject.EMPTY
+                .with("pending", details.proposals().pending())
+                .with("failed", details.proposals().failed());
+        JsonObject json = JsonObject.EMPTY
+                .with("member", member.self().id().text())
+                .with("role", leadership.role().name().toLowerCase(Locale.ROOT))
+                .and(leader(leadership))
+                .with("leaderSince", GoFormat.time(leadership.since()))
+                .with("leaderChanges", details.leaderChanges())
+                .with("uptimeMillis", uptime().toMillis())
+                .with("etcdIndex", state().v2().store().etcdIndex())
+                .with("log", json(details.log()))
+                .with("proposals", proposals)
+                .with(
+                        "followers",
+                        details.followers().stream().map(AdminEndpoint::json).toList())
+                .with("voters", byIsLearner.getOrDefault(false, List.of()))
+                .with("learners", byIsLearner.getOrDefault(true, List.of()));
+        exchange.answerJson(200, json);
     }
 
     private State state() {
@@ -255,29 +214,27 @@ public final class AdminEndpoint implements Api {
         return Duration.between(member.self().startedAt(), member.clock().instant());
     }
 
-    private static void writeLeader(JsonGenerator json, Leadership leadership) {
-        json.writeStringProperty(
-                "leader", leadership.leader().map(MemberId::text).orElse(""));
-        json.writeNumberProperty("raftTerm", leadership.raftTerm());
+    private static JsonObject leader(Leadership leadership) {
+        return JsonObject.EMPTY
+                .with("leader", leadership.leader().map(MemberId::text).orElse(""))
+                .with("raftTerm", leadership.raftTerm());
     }
 
-    private static void write(JsonGenerator json, RaftDetails.Log log) {
-        json.writeName("log").writeStartObject();
-        json.writeNumberProperty("firstIndex", log.first());
-        json.writeNumberProperty("lastIndex", log.last());
-        json.writeNumberProperty("flushedIndex", log.flushed());
-        json.writeNumberProperty("committedIndex", log.committed());
-        json.writeNumberProperty("appliedIndex", log.applied());
-        json.writeNumberProperty("snapshotIndex", log.snapshot());
-        json.writeEndObject();
+    private static JsonObject json(RaftDetails.Log log) {
+        return JsonObject.EMPTY
+                .with("firstIndex", log.first())
+                .with("lastIndex", log.last())
+                .with("flushedIndex", log.flushed())
+                .with("committedIndex", log.committed())
+                .with("appliedIndex", log.applied())
+                .with("snapshotIndex", log.snapshot());
     }
 
-    private static void write(JsonGenerator json, RaftDetails.Follower follower) {
-        json.writeStartObject();
-        json.writeStringProperty("member", follower.member().text());
-        json.writeNumberProperty("nextIndex", follower.nextIndex());
-        json.writeNumberProperty("matchIndex", follower.matchIndex());
-        json.writeNumberProperty("sinceAnswerMillis", follower.sinceAnswer().toMillis());
-        json.writeEndObject();
+    private static JsonObject json(RaftDetails.Follower follower) {
+        return JsonObject.EMPTY
+                .with("member", follower.member().text())
+                .with("nextIndex", follower.nextIndex())
+                .with("matchIndex", follower.matchIndex())
+                .with("sinceAnswerMillis", follower.sinceAnswer().toMillis());
     }
 }

@@ -1,7 +1,6 @@
 package io.e3fx.node.api.admin;
 
-import io.e3fx.node.api.http.ContentType;
-import io.e3fx.node.api.http.EtcdJson;
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.MemberId;
@@ -11,16 +10,13 @@ import io.e3fx.node.faults.Fault;
 import io.e3fx.node.faults.FaultInjection;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.faults.ShiftedClock;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Orders that make things go wrong, for a member that was started with {@code --fault-injection}; others answer 409
@@ -162,35 +158,26 @@ final class AdminFaults {
     }
 
     private static void show(ServerExchange exchange, FaultInjection faults) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject().writeName("faults").writeStartArray();
-            faults.traffic().active().forEach(active -> write(json, active));
-            json.writeEndArray();
-            json.writeNumberProperty("clockShiftMillis", faults.clock().shift().toMillis());
-            json.writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        List<JsonObject> active =
+                faults.traffic().active().stream().map(AdminFaults::json).toList();
+        long shiftMillis = faults.clock().shift().toMillis();
+        exchange.answerJson(200, JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis));
     }
 
-    private static void write(JsonGenerator json, Faults.Active active) {
+    private static JsonObject json(Faults.Active active) {
         Fault fault = active.fault();
-        json.writeStartObject();
-        switch (fault.effect()) {
-            case Effect.Drop() -> json.writeStringProperty("effect", "drop");
-            case Effect.Refuse() -> json.writeStringProperty("effect", "refuse");
-            case Effect.Delay(Duration by) -> {
-                json.writeStringProperty("effect", "delay");
-                json.writeNumberProperty("delayMillis", by.toMillis());
-            }
-        }
-        fault.peer().ifPresent(peer -> json.writeStringProperty("peer", peer.text()));
-        json.writeStringProperty(
-                "direction",
-                fault.directions().size() == 2
-                        ? "both"
-                        : fault.directions().iterator().next().name().toLowerCase(Locale.ROOT));
-        json.writeNumberProperty("remainingMillis", active.remaining().toMillis());
-        json.writeEndObject();
+        JsonObject effect = switch (fault.effect()) {
+            case Effect.Drop() -> JsonObject.EMPTY.with("effect", "drop");
+            case Effect.Refuse() -> JsonObject.EMPTY.with("effect", "refuse");
+            case Effect.Delay(Duration by) ->
+                JsonObject.EMPTY.with("effect", "delay").with("delayMillis", by.toMillis());
+        };
+        Set<Direction> directions = fault.directions();
+        return effect.with("peer", fault.peer().map(MemberId::text))
+                .with(
+                        "direction",
+                        directions.size() == 2 ? "both" : directions.iterator().next())
+                .with("remainingMillis", active.remaining().toMillis())
+                .withoutNulls();
     }
 }

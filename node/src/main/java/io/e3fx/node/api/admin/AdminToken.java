@@ -2,9 +2,9 @@ package io.e3fx.node.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.files.Digests;
 import io.e3fx.node.api.http.ServerExchange;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The token of a member: a caller that has it may administer the member. Never shown. Immutable. */
 public final class AdminToken {
@@ -36,10 +36,6 @@ public final class AdminToken {
     }
 
     private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Digests.sha256().digest(text.getBytes(UTF_8));
     }
 }

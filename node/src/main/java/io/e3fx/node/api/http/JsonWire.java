@@ -1,7 +1,7 @@
 package io.e3fx.node.api.http;
 
 import com.google.protobuf.Message;
-import java.io.ByteArrayOutputStream;
+import io.e3fx.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,6 @@ import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
-import tools.jackson.core.JsonGenerator;
 
 /** A call over the JSON gateway: a single answer as it is, those of a stream in lines of their own. */
 final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q, R> {
@@ -137,32 +136,22 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
 
     /** With the text as {@code error} too, where gateways up to 3.5 have it. */
     private static ByteBuffer error(CallStatus status) {
-        var bytes = new ByteArrayOutputStream(128);
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeStringProperty("error", status.message());
-            json.writeStringProperty("message", status.message());
-            json.writeNumberProperty("code", status.code().number());
-            json.writeEndObject();
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
+        JsonObject error = JsonObject.EMPTY
+                .with("error", status.message())
+                .with("message", status.message())
+                .with("code", status.code().number());
+        return ByteBuffer.wrap(JsonObject.utf8(error.toString()));
     }
 
     /** With the numbers under the names that gateways up to 3.5 have for them, too. */
     private static ByteBuffer streamError(CallStatus status) {
-        var bytes = new ByteArrayOutputStream(128);
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeObjectPropertyStart("error");
-            json.writeNumberProperty("code", status.code().number());
-            json.writeNumberProperty("grpc_code", status.code().number());
-            json.writeNumberProperty("http_code", status.code().httpStatus());
-            json.writeStringProperty("message", status.message());
-            json.writeEndObject();
-            json.writeEndObject();
-            json.writeRaw('\n');
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
+        StatusCode code = status.code();
+        JsonObject error = JsonObject.EMPTY
+                .with("code", code.number())
+                .with("grpc_code", code.number())
+                .with("http_code", code.httpStatus())
+                .with("message", status.message());
+        return ByteBuffer.wrap(JsonObject.utf8(JsonObject.EMPTY.with("error", error) + "\n"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.e3fx.node.api.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.text.GoFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -133,7 +134,7 @@ public record RequestParameters(List<Parameter> parameters) {
         private void fail(int at, int to) {
             if (problem.isEmpty()) {
                 byte[] bad = Arrays.copyOfRange(source, at, Math.min(at + 3, to));
-                problem = "invalid URL escape " + GoText.quoted(bad);
+                problem = "invalid URL escape " + GoFormat.quoted(bad);
             }
         }
 

@@ -2,7 +2,7 @@ package io.e3fx.node.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import io.e3fx.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,6 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * One request and the answer to it. Exactly one of the methods that answer is called, once, on any thread; none blocks.
@@ -136,13 +135,12 @@ public final class ServerExchange {
 
     /** An error as JSON, without a final newline. */
     public void answerMessage(int status, String message) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeStringProperty("message", message);
-            json.writeEndObject();
-        }
-        answer(status, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        answerJson(status, JsonObject.EMPTY.with("message", message));
+    }
+
+    /** Responds with a small document, without a final newline. */
+    public void answerJson(int status, JsonObject json) {
+        answerText(status, ContentType.JSON, json.toString());
     }
 
     /** A page of plain text that says what is wrong. */

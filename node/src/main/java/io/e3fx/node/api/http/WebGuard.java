@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http;
 
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.text.GoFormat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -159,6 +160,6 @@ final class WebGuard {
                 421,
                 ("The request was rejected because this member does not accept the host name %s. To"
                                 + " allow that name, start the member with --host-whitelist=NAME")
-                        .formatted(GoText.quoted(host)));
+                        .formatted(GoFormat.quoted(host)));
     }
 }

@@ -2,11 +2,11 @@ package io.e3fx.node.api.v2;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.e3fx.node.api.http.GoText;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.NodeImage;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2Event;
+import io.e3fx.text.GoFormat;
 
 /** How events and errors of the keyspace look, in etcd's order of fields and with the final newline. */
 final class KeyJson {
@@ -81,7 +81,7 @@ final class KeyJson {
         if (expiry.isNever()) {
             return;
         }
-        json.raw(EXPIRATION).raw(ascii(GoText.time(expiry.at()))).raw('"');
+        json.raw(EXPIRATION).raw(ascii(GoFormat.time(expiry.at()))).raw('"');
         if (ttlSeconds > 0) {
             json.raw(TTL).number(ttlSeconds);
         }

@@ -3,8 +3,8 @@ package io.e3fx.node.api.v2;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.ContentType;
-import io.e3fx.node.api.http.EtcdJson;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
@@ -12,8 +12,6 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.MembershipChanges;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * {@code /v2/members}: the members of the cluster and their leader (v2 API, members_api.md). Thread-safe; nothing here
@@ -93,12 +90,16 @@ final class MembersEndpoint {
 
     private void get(ServerExchange exchange, Membership membership) {
         switch (exchange.target().path().substring(PREFIX.length())) {
-            case "", "/" -> exchange.answer(200, ContentType.JSON, list(membership));
+            case "", "/" -> {
+                List<JsonObject> members =
+                        membership.members().stream().map(MembersEndpoint::json).toList();
+                respond(exchange, 200, JsonObject.EMPTY.with("members", members));
+            }
             case "/leader" -> {
                 Optional<ClusterMember> leader =
                         context.consensus().leadership().leader().flatMap(membership::member);
                 if (leader.isPresent()) {
-                    exchange.answer(200, ContentType.JSON, one(leader.get()));
+                    respond(exchange, 200, json(leader.get()));
                 } else {
                     exchange.answerMessage(503, "During election");
                 }
@@ -113,7 +114,7 @@ final class MembersEndpoint {
         request(
                 exchange,
                 new Command.AddMember(id, peerUrls, now),
-                () -> exchange.answer(201, ContentType.JSON, one(ClusterMember.unstarted(id, "", peerUrls))));
+                () -> respond(exchange, 201, json(ClusterMember.unstarted(id, "", peerUrls))));
     }
 
     private void move(ServerExchange exchange, MemberId id, List<MemberUrl> peerUrls) {
@@ -189,35 +190,19 @@ final class MembersEndpoint {
         });
     }
 
-    private static ByteBuffer list(Membership membership) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject().writeName("members").writeStartArray();
-            membership.members().forEach(member -> write(json, member));
-            json.writeEndArray().writeEndObject().writeRaw('\n');
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
+    private static void respond(ServerExchange exchange, int status, JsonObject json) {
+        exchange.answerText(status, ContentType.JSON, json + "\n");
     }
 
-    private static ByteBuffer one(ClusterMember member) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            write(json, member);
-            json.writeRaw('\n');
-        }
-        return ByteBuffer.wrap(bytes.toByteArray());
-    }
-
-    private static void write(JsonGenerator json, ClusterMember member) {
-        json.writeStartObject();
-        json.writeStringProperty("id", member.id().text());
-        json.writeStringProperty("name", member.name());
-        json.writeName("peerURLs").writeStartArray();
-        member.peerUrls().forEach(url -> json.writeString(url.text()));
-        json.writeEndArray();
-        json.writeName("clientURLs").writeStartArray();
-        member.clientUrls().forEach(url -> json.writeString(url.text()));
-        json.writeEndArray();
-        json.writeEndObject();
+    private static JsonObject json(ClusterMember member) {
+        return JsonObject.EMPTY
+                .with("id", member.id().text())
+                .with("name", member.name())
+                .with(
+                        "peerURLs",
+                        member.peerUrls().stream().map(MemberUrl::text).toList())
+                .with(
+                        "clientURLs",
+                        member.clientUrls().stream().map(MemberUrl::text).toList());
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.node.api.v2;
 import io.e3fx.node.api.http.GoSyntax;
 import io.e3fx.node.api.http.GoText;
 import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.text.GoFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class PeerUrlsBody {
         }
         String reason =
                 text.startsWith(":") ? "missing protocol scheme" : "first path segment in URL cannot contain colon";
-        return Optional.of("parse " + GoText.quoted(text) + ": " + reason);
+        return Optional.of("parse " + GoFormat.quoted(text) + ": " + reason);
     }
 
     private List<String> read() throws MalformedException {

@@ -1,8 +1,6 @@
 package io.e3fx.node.api.v2;
 
-import io.e3fx.node.api.http.ContentType;
-import io.e3fx.node.api.http.EtcdJson;
-import io.e3fx.node.api.http.GoText;
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.ClusterMember;
@@ -17,14 +15,12 @@ import io.e3fx.node.stats.SelfStats;
 import io.e3fx.node.stats.Traffic;
 import io.e3fx.node.v2.V2Event.Action;
 import io.e3fx.text.Durations;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
+import io.e3fx.text.GoFormat;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
-import tools.jackson.core.JsonGenerator;
 
 /** {@code /v2/stats}: the counters of this member (v2 API, other_apis.md). Thread-safe. */
 final class StatsEndpoints {
@@ -42,82 +38,58 @@ final class StatsEndpoints {
         this.clock = member.clock();
     }
 
-    /** Writes are counted by all members alike, reads and watchers are those of this one. */
+    /** All members count the same writes; reads and watchers are this member's. */
     void store(ServerExchange exchange) {
         WriteCounts writes = consensus.applied().state().v2().counts();
         ReadCounts.Reading reads = stats.reads().read();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeNumberProperty("getsSuccess", reads.found());
-            json.writeNumberProperty("getsFail", reads.missed());
-            write(json, "sets", writes, Action.SET);
-            write(json, "delete", writes, Action.DELETE);
-            write(json, "update", writes, Action.UPDATE);
-            write(json, "create", writes, Action.CREATE);
-            write(json, "compareAndSwap", writes, Action.COMPARE_AND_SWAP);
-            write(json, "compareAndDelete", writes, Action.COMPARE_AND_DELETE);
-            json.writeNumberProperty("expireCount", writes.succeeded(Action.EXPIRE));
-            json.writeNumberProperty("watchers", hub.watchers());
-            json.writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        JsonObject json = JsonObject.EMPTY
+                .with("getsSuccess", reads.found())
+                .with("getsFail", reads.missed())
+                .and(counts("sets", writes, Action.SET))
+                .and(counts("delete", writes, Action.DELETE))
+                .and(counts("update", writes, Action.UPDATE))
+                .and(counts("create", writes, Action.CREATE))
+                .and(counts("compareAndSwap", writes, Action.COMPARE_AND_SWAP))
+                .and(counts("compareAndDelete", writes, Action.COMPARE_AND_DELETE))
+                .with("expireCount", writes.succeeded(Action.EXPIRE))
+                .with("watchers", hub.watchers());
+        exchange.answerJson(200, json);
     }
 
-    private static void write(JsonGenerator json, String name, WriteCounts writes, Action action) {
-        json.writeNumberProperty(name + "Success", writes.succeeded(action));
-        json.writeNumberProperty(name + "Fail", writes.failed(action));
+    private static JsonObject counts(String name, WriteCounts writes, Action action) {
+        return JsonObject.EMPTY
+                .with(name + "Success", writes.succeeded(action))
+                .with(name + "Fail", writes.failed(action));
     }
 
-    /** How the followers answer, on the leader only (case cluster-stats-leader). */
+    /** The followers' latencies, on the leader only (case cluster-stats-leader). */
     void leader(ServerExchange exchange) {
         if (consensus.leadership().role() != Leadership.Role.LEADER) {
             exchange.answerMessage(403, "not current leader");
             return;
         }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeStringProperty("leader", self.id().text());
-            json.writeName("followers").writeStartObject();
-            followers().forEach((follower, reading) -> write(json, follower, reading));
-            json.writeEndObject().writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
-    }
-
-    /** In the order of their IDs as texts, as Go writes a map. */
-    private Map<String, FollowerStats.Reading> followers() {
-        List<ClusterMember> members = consensus.applied().state().membership().members();
-        Map<String, FollowerStats.Reading> followers = new TreeMap<>();
-        for (ClusterMember member : members) {
+        // Go writes a map in the order of its keys.
+        SequencedMap<String, Object> followers = new TreeMap<>();
+        for (ClusterMember member : consensus.applied().state().membership().members()) {
             if (!member.id().equals(self.id())) {
                 String id = member.id().text();
-                followers.put(id, stats.followers().of(id));
+                followers.put(id, json(stats.followers().of(id)));
             }
         }
-        return followers;
+        exchange.answerJson(
+                200, JsonObject.EMPTY.with("leader", self.id().text()).with("followers", new JsonObject(followers)));
     }
 
-    private static void write(JsonGenerator json, String follower, FollowerStats.Reading reading) {
+    private static JsonObject json(FollowerStats.Reading reading) {
         FollowerStats.Latency latency = reading.latency();
-        json.writeName(follower).writeStartObject();
-        json.writeName("latency").writeStartObject();
-        write(json, "current", latency.current());
-        write(json, "average", latency.average());
-        write(json, "standardDeviation", latency.standardDeviation());
-        write(json, "minimum", latency.minimum());
-        write(json, "maximum", latency.maximum());
-        json.writeEndObject();
-        json.writeName("counts").writeStartObject();
-        json.writeNumberProperty("fail", reading.failures());
-        json.writeNumberProperty("success", reading.successes());
-        json.writeEndObject().writeEndObject();
-    }
-
-    private static void write(JsonGenerator json, String name, double number) {
-        json.writeName(name);
-        json.writeRawValue(GoText.number(number));
+        JsonObject latencies = JsonObject.EMPTY
+                .with("current", decimal(latency.current()))
+                .with("average", decimal(latency.average()))
+                .with("standardDeviation", decimal(latency.standardDeviation()))
+                .with("minimum", decimal(latency.minimum()))
+                .with("maximum", decimal(latency.maximum()));
+        JsonObject counts = JsonObject.EMPTY.with("fail", reading.failures()).with("success", reading.successes());
+        return JsonObject.EMPTY.with("latency", latencies).with("counts", counts);
     }
 
     /** The messages between this member and its peers, and the leader. */
@@ -125,34 +97,35 @@ final class StatsEndpoints {
         Leadership leadership = consensus.leadership();
         SelfStats.Reading reading = stats.self().read();
         Duration uptime = Duration.between(leadership.since(), clock.instant());
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = EtcdJson.writeTo(bytes)) {
-            json.writeStartObject();
-            json.writeStringProperty("name", self.name());
-            json.writeStringProperty("id", self.id().text());
-            json.writeStringProperty("state", leadership.role().word());
-            json.writeStringProperty("startTime", GoText.time(self.startedAt()));
-            json.writeName("leaderInfo").writeStartObject();
-            json.writeStringProperty(
-                    "leader", leadership.leader().map(MemberId::text).orElse(""));
-            json.writeStringProperty("uptime", Durations.format(uptime.isNegative() ? Duration.ZERO : uptime));
-            json.writeStringProperty("startTime", GoText.time(leadership.since()));
-            json.writeEndObject();
-            json.writeNumberProperty("recvAppendRequestCnt", reading.receivedAppends());
-            write(json, "recv", reading.receiving());
-            json.writeNumberProperty("sendAppendRequestCnt", reading.sentAppends());
-            write(json, "send", reading.sending());
-            json.writeEndObject();
-        }
-        exchange.answer(200, ContentType.JSON, ByteBuffer.wrap(bytes.toByteArray()));
+        JsonObject leader = JsonObject.EMPTY
+                .with("leader", leadership.leader().map(MemberId::text).orElse(""))
+                .with("uptime", Durations.format(uptime.isNegative() ? Duration.ZERO : uptime))
+                .with("startTime", GoFormat.time(leadership.since()));
+        JsonObject json = JsonObject.EMPTY
+                .with("name", self.name())
+                .with("id", self.id().text())
+                .with("state", leadership.role().word())
+                .with("startTime", GoFormat.time(self.startedAt()))
+                .with("leaderInfo", leader)
+                .and(traffic("recv", reading.receivedAppends(), reading.receiving()))
+                .and(traffic("send", reading.sentAppends(), reading.sending()));
+        exchange.answerJson(200, json);
     }
 
-    private static void write(JsonGenerator json, String direction, Traffic traffic) {
-        if (traffic.packagesPerSecond() > 0) {
-            write(json, direction + "PkgRate", traffic.packagesPerSecond());
-        }
-        if (traffic.bytesPerSecond() > 0) {
-            write(json, direction + "BandwidthRate", traffic.bytesPerSecond());
-        }
+    /** A rate of zero is omitted. */
+    private static JsonObject traffic(String direction, long appends, Traffic traffic) {
+        return JsonObject.EMPTY
+                .with(direction + "AppendRequestCnt", appends)
+                .with(direction + "PkgRate", rate(traffic.packagesPerSecond()))
+                .with(direction + "BandwidthRate", rate(traffic.bytesPerSecond()))
+                .withoutNulls();
+    }
+
+    private static Object rate(double perSecond) {
+        return perSecond > 0 ? decimal(perSecond) : JsonObject.NULL;
+    }
+
+    private static BigDecimal decimal(double number) {
+        return BigDecimal.valueOf(number).stripTrailingZeros();
     }
 }

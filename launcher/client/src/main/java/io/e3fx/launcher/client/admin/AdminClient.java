@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.admin;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
@@ -9,7 +10,6 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import io.e3fx.launcher.client.http.Answer;
 import io.e3fx.launcher.client.http.Failover;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.http.Request;
 import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.launcher.client.v2.V2Client;

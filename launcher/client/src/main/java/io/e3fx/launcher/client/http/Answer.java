@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.http;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdError;

@@ -1,12 +1,12 @@
 package io.e3fx.launcher.client.v2;
 
-import static io.e3fx.launcher.client.http.JsonObject.EMPTY;
-import static io.e3fx.launcher.client.http.JsonObject.NULL;
-import static io.e3fx.launcher.client.http.JsonStyle.PLAIN;
+import static io.e3fx.json.JsonObject.EMPTY;
+import static io.e3fx.json.JsonObject.NULL;
+import static io.e3fx.json.JsonStyle.PLAIN;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.User;
-import io.e3fx.launcher.client.http.JsonObject;
 import java.util.List;
 
 /** Reads and writes the bodies of {@code /v2/auth}. */

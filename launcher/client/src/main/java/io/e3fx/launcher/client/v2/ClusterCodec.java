@@ -1,9 +1,9 @@
 package io.e3fx.launcher.client.v2;
 
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.JsonStyle;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;

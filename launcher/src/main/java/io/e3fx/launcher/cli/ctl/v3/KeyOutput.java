@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
-import io.e3fx.launcher.client.http.JsonObject;
+import io.e3fx.json.JsonObject;
 import io.e3fx.messages.DeleteRangeResponse;
 import io.e3fx.messages.Event;
 import io.e3fx.messages.KeyValue;
@@ -9,6 +9,7 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnResponse;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.text.GoFormat;
 import java.util.List;
 
 /**
@@ -124,7 +125,7 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
 
     private void shown(byte[] bytes) {
         if (isHex) {
-            output.line(GoStrings.hexadecimal(bytes));
+            output.line(GoFormat.hexadecimal(bytes));
         } else {
             output.line(bytes);
         }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
@@ -27,6 +26,7 @@ import io.e3fx.messages.AuthUserListResponse;
 import io.e3fx.messages.AuthUserRevokeRoleRequest;
 import io.e3fx.messages.Permission;
 import io.e3fx.messages.UserAddOptions;
+import io.e3fx.text.GoFormat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -195,7 +195,7 @@ final class V3AuthCommands {
             case FIELDS -> {
                 output.header(answer.getHeader());
                 StringBuilder names = new StringBuilder("\"Roles\" :");
-                roles.forEach(role -> names.append(' ').append(GoStrings.quoted(JsonObject.utf8(role))));
+                roles.forEach(role -> names.append(' ').append(GoFormat.quoted(role)));
                 output.line(names.toString());
             }
             case JSON -> output.json(answer);

@@ -2,8 +2,8 @@ package io.e3fx.launcher.cli.ctl.v3;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.client.v3.V3Stream;
 import io.e3fx.messages.LeaseGrantRequest;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
-import io.e3fx.launcher.client.http.JsonObject;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.Member;
@@ -24,6 +24,8 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.text.Durations;
+import io.e3fx.text.GoFormat;
+import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +120,7 @@ final class V3MemberCommands {
     }
 
     private static void variable(V3Output output, String name, String value) {
-        output.line(name + "=" + GoStrings.quoted(JsonObject.utf8(value)));
+        output.line(name + "=" + GoFormat.quoted(value));
     }
 
     static void remove(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -305,7 +307,7 @@ final class V3MemberCommands {
                 one.endpoint(),
                 shown(id),
                 status.getVersion(),
-                GoStrings.size(status.getDbSize()),
+                Sizes.decimalText(status.getDbSize()),
                 Boolean.toString(status.getLeader() == id),
                 Boolean.toString(status.getIsLearner()),
                 Long.toString(status.getRaftTerm()),

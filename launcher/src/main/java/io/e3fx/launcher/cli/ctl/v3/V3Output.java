@@ -4,11 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.launcher.client.http.JsonObject;
-import io.e3fx.launcher.client.http.JsonStyle;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
+import io.e3fx.text.GoFormat;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -82,7 +83,7 @@ final class V3Output {
     }
 
     void bytesField(String name, ByteString value) {
-        field(name, GoStrings.quoted(value.toByteArray()));
+        field(name, GoFormat.quoted(value.toByteArray()));
     }
 
     /** The lines of {@code -w fields} that all answers begin with. */

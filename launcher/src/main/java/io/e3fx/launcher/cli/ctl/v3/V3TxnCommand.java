@@ -8,6 +8,7 @@ import io.e3fx.messages.Compare.CompareResult;
 import io.e3fx.messages.Compare.CompareTarget;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.text.GoFormat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,9 +24,9 @@ import picocli.CommandLine.PicocliException;
 final class V3TxnCommand {
 
     private static final Pattern COMPARISON =
-            Pattern.compile("(\\w+)\\(" + GoStrings.QUOTED + "\\)\\s+(\\S+)\\s+" + GoStrings.QUOTED + ".*");
+            Pattern.compile("(\\w+)\\(" + GoFormat.QUOTED + "\\)\\s+(\\S+)\\s+" + GoFormat.QUOTED + ".*");
 
-    private static final Pattern WORD = Pattern.compile(GoStrings.QUOTED + "|'([^']*)'|([^'\"\\s]\\S*)");
+    private static final Pattern WORD = Pattern.compile(GoFormat.QUOTED + "|'([^']*)'|([^'\"\\s]\\S*)");
 
     private static final Map<String, CompareResult> RESULTS = Map.of(
             "=", CompareResult.EQUAL,
@@ -84,9 +85,9 @@ final class V3TxnCommand {
         if (result == null) {
             throw bad("malformed comparison: " + line + " (=, !=, < or > is expected)");
         }
-        byte[] value = GoStrings.unquoted(parts.group(4));
+        byte[] value = GoFormat.unquoted(parts.group(4));
         Compare.Builder compare =
-                Compare.newBuilder().setResult(result).setKey(ByteString.copyFrom(GoStrings.unquoted(parts.group(2))));
+                Compare.newBuilder().setResult(result).setKey(ByteString.copyFrom(GoFormat.unquoted(parts.group(2))));
         return switch (parts.group(1)) {
             case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFrom(value));
             case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(value, line));
@@ -128,7 +129,7 @@ final class V3TxnCommand {
         Matcher word = WORD.matcher(line);
         while (word.find()) {
             if (word.group(1) != null) {
-                words.add(new String(GoStrings.unquoted(word.group(1)), StandardCharsets.UTF_8));
+                words.add(new String(GoFormat.unquoted(word.group(1)), StandardCharsets.UTF_8));
             } else {
                 words.add(word.group(2) == null ? word.group(3) : word.group(2));
             }

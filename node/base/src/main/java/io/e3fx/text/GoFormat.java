@@ -1,55 +1,67 @@
-package io.e3fx.launcher.cli.ctl.v3;
+package io.e3fx.text;
 
 import java.io.ByteArrayOutputStream;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.util.HexFormat;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Texts as Go's programs print and take them. */
-final class GoStrings {
+/** String literals and times as Go's libraries, and so etcd and etcdctl, write and read them. */
+public final class GoFormat {
 
-    /** Inside double quotes. */
-    static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*)\"";
+    /** A regular expression for a literal; its group is the part between the quotes. */
+    public static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*)\"";
 
     private static final String ESCAPED = "abfnrtv\\\"'";
     private static final String ESCAPES = "\u0007\b\f\n\r\t\u000b\\\"'";
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|([0-7]{3})|(.))");
 
-    private static final String[] SIZES = {"B", "kB", "MB", "GB", "TB"};
-    private static final int THOUSAND = 1000;
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+            .appendLiteral('Z')
+            .toFormatter(Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
-    private GoStrings() {}
+    private GoFormat() {}
 
-    /** In double quotes, with escapes for what can't be seen. */
-    static String quoted(byte[] bytes) {
-        StringBuilder text = new StringBuilder("\"");
-        int next = 0;
-        while (next < bytes.length) {
-            int length = Math.min(length(bytes[next]), bytes.length - next);
-            try {
-                String character = StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(bytes, next, length))
-                        .toString();
-                text.append(escaped(character.codePointAt(0)));
-                next += length;
-            } catch (CharacterCodingException _) {
-                text.append(hexadecimal(bytes[next]));
-                next++;
-            }
-        }
-        return text.append('"').toString();
+    /** As {@code strconv.Quote}. */
+    public static String quoted(String text) {
+        return quoted(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** How many bytes the character has that begins so. */
-    private static int length(byte first) {
-        int ones = Integer.numberOfLeadingZeros(~(first << 24));
-        return ones < 2 ? 1 : ones;
+    /** As {@code strconv.Quote}: bytes that are not valid UTF-8 are escaped one by one. */
+    public static String quoted(byte[] bytes) {
+        return quoted(
+                bytes, text -> text.codePoints().mapToObj(GoFormat::escaped).collect(Collectors.joining()));
+    }
+
+    /** A literal in which {@code escape} writes each run of valid UTF-8. */
+    public static String quoted(byte[] bytes, UnaryOperator<String> escape) {
+        StringBuilder out = new StringBuilder("\"");
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer valid = CharBuffer.allocate(bytes.length);
+        while (in.hasRemaining()) {
+            CoderResult result = decoder.decode(in, valid.clear(), true);
+            out.append(escape.apply(valid.flip().toString()));
+            for (int i = result.isError() ? result.length() : 0; i > 0; i--) {
+                out.append(hexadecimal(in.get()));
+            }
+        }
+        return out.append('"').toString();
     }
 
     private static String escaped(int character) {
@@ -78,16 +90,12 @@ final class GoStrings {
     }
 
     /** Each byte as {@code \x2f}. */
-    static String hexadecimal(byte[] bytes) {
-        StringBuilder text = new StringBuilder();
-        for (byte b : bytes) {
-            text.append(hexadecimal(b));
-        }
-        return text.toString();
+    public static String hexadecimal(byte[] bytes) {
+        return HexFormat.of().withPrefix("\\x").formatHex(bytes);
     }
 
     /** The bytes of what stands between double quotes. */
-    static byte[] unquoted(String text) {
+    public static byte[] unquoted(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Matcher escape = ESCAPE.matcher(text);
         int end = 0;
@@ -110,15 +118,8 @@ final class GoStrings {
         return bytes.toByteArray();
     }
 
-    /** Such as {@code 20 kB}. */
-    static String size(long bytes) {
-        int unit = 0;
-        BigDecimal size = BigDecimal.valueOf(bytes);
-        while (size.compareTo(BigDecimal.valueOf(THOUSAND)) >= 0 && unit < SIZES.length - 1) {
-            size = size.movePointLeft(3);
-            unit++;
-        }
-        boolean isExact = unit == 0 || size.compareTo(BigDecimal.TEN) >= 0;
-        return size.setScale(isExact ? 0 : 1, RoundingMode.HALF_UP) + " " + SIZES[unit];
+    /** RFC 3339 in UTC, without trailing zeros in the fraction. */
+    public static String time(Instant time) {
+        return TIME.format(time);
     }
 }

@@ -1,8 +1,8 @@
-package io.e3fx.launcher.client.http;
+package io.e3fx.json;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,7 +12,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A small JSON document: a stored file, the output of a command, or a message of an API. Immutable.
@@ -31,6 +37,12 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     public static final Object NULL = Null.NULL;
 
     private static final int MAX_DEPTH = 500;
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH + 1)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     public JsonObject {
         fields = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(fields));
@@ -155,13 +167,29 @@ public record JsonObject(SequencedMap<String, Object> fields) {
      * @throws IOException when it is no object
      */
     public static JsonObject parse(String text) throws IOException {
-        byte[] bytes = utf8(text);
-        return JsonBody.read(new ByteArrayInputStream(bytes), bytes.length, JsonObject::read);
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            parser.nextToken();
+            JsonObject object = read(parser);
+            if (parser.nextToken() != null) {
+                throw new IOException("more than one JSON value");
+            }
+            return object;
+        } catch (JacksonException e) {
+            throw new IOException("invalid JSON: " + e.getOriginalMessage(), e);
+        }
     }
 
-    static JsonObject read(JsonParser parser) throws IOException {
+    /** Reads the object that starts at the parser's current token, or throws a {@link JacksonException}. */
+    public static JsonObject read(JsonParser parser) {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            throw new StreamReadException(parser, "expected an object");
+        }
         SequencedMap<String, Object> fields = new LinkedHashMap<>();
-        JsonBody.object(parser, (name, p) -> fields.put(name, value(p)));
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String name = parser.currentName();
+            parser.nextToken();
+            fields.put(name, value(parser));
+        }
         return new JsonObject(fields).withoutNulls();
     }
 
@@ -169,18 +197,24 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         NULL
     }
 
-    private static Object value(JsonParser parser) throws IOException {
+    private static Object value(JsonParser parser) {
         if (parser.streamReadContext().getNestingDepth() > MAX_DEPTH) {
-            throw new MalformedException("the JSON is nested too deeply");
+            throw new StreamReadException(parser, "the JSON is nested too deeply");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> read(parser);
-            case START_ARRAY -> JsonBody.array(parser, JsonObject::value);
+            case START_ARRAY -> {
+                List<Object> elements = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    elements.add(value(parser));
+                }
+                yield elements;
+            }
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
             case VALUE_NULL -> Null.NULL;
-            case null, default -> JsonBody.string(parser);
+            case null, default -> parser.getString();
         };
     }
 

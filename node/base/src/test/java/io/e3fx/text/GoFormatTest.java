@@ -1,14 +1,15 @@
-package io.e3fx.node.api.http;
+package io.e3fx.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class GoTextTest {
+final class GoFormatTest {
     @ParameterizedTest
     @CsvSource({
         "0, 0s",
@@ -34,13 +35,15 @@ final class GoTextTest {
         "2318-01-01T00:00:00.000000001Z, 2318-01-01T00:00:00.000000001Z",
     })
     void times(Instant time, String text) {
-        assertThat(GoText.time(time)).isEqualTo(text);
+        assertThat(GoFormat.time(time)).isEqualTo(text);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1.0, 1", "0.1, 0.1", "12.345, 12.345", "12345678.5, 12345678.5", "0.0, 0"})
-    void numbers(double number, String text) {
-        assertThat(GoText.number(number)).isEqualTo(text);
+    @Test
+    void printableCharactersStayAndInvalidBytesAreEscaped() {
+        byte[] bytes = HexFormat.of().parseHex("c3a907e280a8ffe28041");
+        String escaped = "é\\a\\u2028\\xff\\xe2\\x80A";
+        assertThat(GoFormat.quoted(bytes)).isEqualTo('"' + escaped + '"');
+        assertThat(GoFormat.unquoted(escaped)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
@@ -48,6 +51,6 @@ final class GoTextTest {
             quoteCharacter = '|',
             value = {"%zz, \"%zz\"", "%\", \"%\\\"\"", "%\\a, \"%\\\\a\""})
     void quotes(String text, String quoted) {
-        assertThat(GoText.quoted(text)).isEqualTo(quoted);
+        assertThat(GoFormat.quoted(text)).isEqualTo(quoted);
     }
 }

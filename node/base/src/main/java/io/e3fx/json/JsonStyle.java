@@ -1,6 +1,7 @@
-package io.e3fx.launcher.client.http;
+package io.e3fx.json;
 
 import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -8,7 +9,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.util.JsonpCharacterEscapes;
 
-/** Writes a {@link JsonObject}, or a list of them, on one line. The styles differ in which characters they escape. */
+/** Writes a {@link JsonObject} or one of its values on one line. The styles differ in which characters they escape. */
 public enum JsonStyle {
     /** Only what JSON requires. */
     PLAIN,
@@ -17,17 +18,20 @@ public enum JsonStyle {
     /** The same as Go's {@code json.Marshal}. */
     GO;
 
+    private static final JsonFactory PLAIN_FACTORY = new JsonFactory();
+    private static final JsonFactory ASCII_FACTORY =
+            JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private static final JsonFactory GO_FACTORY = JsonFactory.builder()
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .characterEscapes(new GoEscapes())
+            .build();
+
     /** The JSON text of the value. */
     public String write(Object value) {
         JsonFactory factory = switch (this) {
-            case PLAIN -> new JsonFactory();
-            case ASCII ->
-                JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
-            case GO ->
-                JsonFactory.builder()
-                        .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-                        .characterEscapes(new GoEscapes())
-                        .build();
+            case PLAIN -> PLAIN_FACTORY;
+            case ASCII -> ASCII_FACTORY;
+            case GO -> GO_FACTORY;
         };
         StringWriter text = new StringWriter();
         try (JsonGenerator out = factory.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -48,6 +52,7 @@ public enum JsonStyle {
                 list.forEach(element -> write(element, out));
                 out.writeEndArray();
             }
+            case BigDecimal number -> out.writeNumber(number.toPlainString());
             case Number number -> out.writeNumber(number.toString());
             case Boolean flag -> out.writeBoolean(flag);
             case JsonObject.Null _ -> out.writeNull();

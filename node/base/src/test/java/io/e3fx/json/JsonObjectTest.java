@@ -1,8 +1,9 @@
-package io.e3fx.launcher.client.http;
+package io.e3fx.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.time.format.TextStyle;
 import java.util.List;
@@ -49,5 +50,13 @@ class JsonObjectTest {
     @Test
     void deepNestingIsRejected() {
         assertThatThrownBy(() -> JsonObject.parse("{\"a\":".repeat(9_000))).hasMessage("the JSON is nested too deeply");
+    }
+
+    @Test
+    void goStyleHasGosEscapesAndPlainDecimals() {
+        assertThat(JsonStyle.GO.write("a\"\\/\b\f\n\r\t\u0000\u007f<>&\u2028\u2029é🙂\ufffd"))
+                .isEqualTo(
+                        "\"a\\\"\\\\/\\u0008\\u000c\\n\\r\\t\\u0000\u007f\\u003c\\u003e\\u0026\\u2028\\u2029é🙂\ufffd\"");
+        assertThat(JsonStyle.GO.write(new BigDecimal("1E+2"))).isEqualTo("100");
     }
 }

@@ -1,0 +1,28 @@
+package io.e3fx.files;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** The digests that every Java runtime has. */
+public final class Digests {
+
+    private Digests() {}
+
+    /** A new SHA-256 digest. */
+    public static MessageDigest sha256() {
+        return required("SHA-256");
+    }
+
+    /** A new SHA-1 digest, from which etcd derives IDs. */
+    public static MessageDigest sha1() {
+        return required("SHA-1");
+    }
+
+    private static MessageDigest required(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

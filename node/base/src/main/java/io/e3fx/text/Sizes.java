@@ -1,0 +1,33 @@
+package io.e3fx.text;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+
+/** Byte sizes for display. */
+public final class Sizes {
+
+    private Sizes() {}
+
+    /** In powers of 1024, rounded down so that a size below a quota never reads as the quota: {@code 1.9 MiB}, {@code 23 MiB}. */
+    public static String text(long bytes) {
+        return scaled(bytes, 1024, List.of("B", "KiB", "MiB", "GiB", "TiB"), RoundingMode.DOWN);
+    }
+
+    /** In powers of 1000, as etcdctl prints them: {@code 20 kB}. */
+    public static String decimalText(long bytes) {
+        return scaled(bytes, 1000, List.of("B", "kB", "MB", "GB", "TB"), RoundingMode.HALF_UP);
+    }
+
+    private static String scaled(long bytes, int base, List<String> units, RoundingMode rounding) {
+        int unit = 0;
+        long divisor = 1;
+        while (bytes / divisor >= base && unit < units.size() - 1) {
+            divisor *= base;
+            unit++;
+        }
+        int decimals = unit > 0 && bytes / divisor < 10 ? 1 : 0;
+        return BigDecimal.valueOf(bytes).divide(BigDecimal.valueOf(divisor), decimals, rounding) + " "
+                + units.get(unit);
+    }
+}

@@ -1,0 +1,25 @@
+package io.e3fx.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SizesTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0 B, 0 B",
+        "1023, 1023 B, 1.0 kB",
+        "1024, 1.0 KiB, 1.0 kB",
+        "20480, 20 KiB, 20 kB",
+        "2097151, 1.9 MiB, 2.1 MB",
+        "25165823, 23 MiB, 25 MB",
+        "2147483648, 2.0 GiB, 2.1 GB",
+        "9223372036854775807, 8388607 TiB, 9223372 TB",
+    })
+    void sizesHaveAtLeastTwoDigits(long bytes, String binary, String decimal) {
+        assertThat(Sizes.text(bytes)).isEqualTo(binary);
+        assertThat(Sizes.decimalText(bytes)).isEqualTo(decimal);
+    }
+}

@@ -109,6 +109,7 @@ public final class CuttableProxy implements AutoCloseable {
     /** Delays the member's bytes until the condition holds. It is checked when the client sends something. */
     synchronized void holdResponsesUntil(BooleanSupplier condition) {
         releasesResponses = condition;
+        notifyAll();
     }
 
     /** The number of reads from clients so far. */

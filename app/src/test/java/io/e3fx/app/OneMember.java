@@ -103,8 +103,8 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** The same with room for more keys. */
-    static OneMember ofOursWithHeap(Path folder, int heapMib) throws IOException {
-        return new OneMember(ours(heapMib), folder, 0);
+    static OneMember ofOursWithHeap(Path folder, int heapMib, int advertisedPort) throws IOException {
+        return new OneMember(ours(heapMib), folder, advertisedPort);
     }
 
     /** The same that tells clients another port of this machine than the one it listens on. */

@@ -24,12 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javafx.collections.ObservableList;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +67,7 @@ class SearchIT {
     private Wiring wiring;
     private Driver driver;
     private OneMember member;
+    private CuttableProxy proxy;
 
     @Start
     void start(Stage stage) throws IOException {
@@ -75,14 +78,17 @@ class SearchIT {
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
         driver = new Driver(robot, wiring);
-        member = OneMember.ofOursWithHeap(Files.createTempDirectory(home, "member"), HEAP_MIB)
+        proxy = new CuttableProxy();
+        member = OneMember.ofOursWithHeap(Files.createTempDirectory(home, "member"), HEAP_MIB, proxy.port())
                 .awaitServing();
+        proxy.connect(member.port());
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void end() throws InterruptedException, IOException {
         driver.close();
         member.close();
+        proxy.close();
     }
 
     @Test
@@ -108,20 +114,24 @@ class SearchIT {
 
     private void find(ApiVersion api, int keys) {
         int all = DIRECTORIES * keys;
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
         driver.await("the directories", () -> driver.isInTree("/d0999"));
 
         driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
         driver.await("the pane", () -> driver.hasFocus("#search-words"));
+        CompletableFuture<Boolean> isRunningAtFirstHit = new CompletableFuture<>();
+        driver.robot()
+                .interact(() -> hits().subscribe(() -> {
+                    if (!hits().isEmpty()) {
+                        isRunningAtFirstHit.complete(driver.isUsable("#search-stop"));
+                    }
+                }));
         driver.type("VALUE 42");
         driver.press(KeyCode.ENTER);
-        driver.await("the first hit", () -> !hits().isEmpty());
-        assertThat(driver.isUsable("#search-stop"))
-                .as("the rest is still looked at")
-                .isTrue();
+        driver.await("the first hit", isRunningAtFirstHit::isDone);
+        assertThat(isRunningAtFirstHit).as("hits are listed during the scan").isCompletedWithValue(true);
         driver.await("all was looked at", ALL, () -> driver.isUsable("#search-start"));
         int found = (int) IntStream.range(0, all)
                 .filter(n -> value(n).contains("value 42"))
@@ -133,11 +143,14 @@ class SearchIT {
                         .lookup("#search-words")
                         .queryTextInputControl()
                         .setText("nowhere"));
+        // Without responses the search cannot finish before it is stopped.
+        proxy.holdResponsesUntil(() -> false);
         driver.press(KeyCode.ENTER);
         driver.await("it is under way", () -> driver.isUsable("#search-stop"));
         driver.press(KeyCode.ESCAPE);
         driver.await("it stops", () -> driver.isUsable("#search-start"));
         assertThat(status()).endsWith("Stopped");
+        proxy.holdResponsesUntil(() -> true);
 
         String last = key(all - 1, keys);
         driver.robot()
@@ -152,7 +165,7 @@ class SearchIT {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 
-    private List<Hit> hits() {
+    private ObservableList<Hit> hits() {
         return driver.robot().lookup("#search-table").<Hit>queryTableView().getItems();
     }
 

@@ -40,8 +40,8 @@ class RealEtcdStorageIT extends V3Window {
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);
         driver.await("no scan yet", () -> driver.shows("Storage usage"));
         driver.click("#storage-scan");
-        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values total 65 kB"));
-        assertThat(driver.showsPartly("of the 1.0 MB quota")).isTrue();
+        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values total 63 KiB"));
+        assertThat(driver.showsPartly("of the 976 KiB quota")).isTrue();
         assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
@@ -87,7 +87,7 @@ class RealEtcdStorageIT extends V3Window {
 
         driver.click("#page-storage");
 
-        driver.await("the history", () -> driver.shows("History: 20 kB"));
+        driver.await("the history", () -> driver.shows("History: 19 KiB"));
         assertThat(driver.showsPartly("does not store its quota")).isTrue();
         assertThat(driver.isUsable("#storage-scan")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();

@@ -1,6 +1,5 @@
 package io.e3fx.app.accounts;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.accounts.AccountForm.Wrong;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.fx.Nodes;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
@@ -52,8 +50,8 @@ final class AccountDialog extends RequestDialog {
                 page.text(
                         "accounts." + kind + ".title",
                         kind.about(model.chosenProperty().get())),
-                button(page.text("accounts." + kind + ".action"), ButtonBar.ButtonData.OK_DONE),
-                button(page.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                page.text("accounts." + kind + ".action"),
+                page.text("cancel"));
         this.page = page;
         this.kind = kind;
         this.model = model;
@@ -62,14 +60,11 @@ final class AccountDialog extends RequestDialog {
         boolean hasRanges = page.cluster().session().has(Trait.RANGE_PERMISSIONS);
         permission = new PermissionFields(page.context().texts(), hasRanges, directory());
         if (kind.isRemoval()) {
-            action().getStyleClass().remove(Styles.ACCENT);
-            action().getStyleClass().add(Styles.DANGER);
+            markDestructive();
         }
         String sentence = sentence();
         if (!sentence.isEmpty()) {
-            Label said = Nodes.label(sentence, "dialog-sentence");
-            said.setWrapText(true);
-            said.setMinHeight(Label.USE_PREF_SIZE);
+            Label said = Nodes.paragraph(sentence, "dialog-sentence");
             content().getChildren().add(said);
         }
         addFields();

@@ -9,7 +9,6 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -28,13 +27,11 @@ final class ChangedDialog extends RequestDialog {
                 owner,
                 Icon.WARNING,
                 context.texts().get("changes.conflict.title"),
-                button(context.texts().get("changes.conflict.open"), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("changes.conflict.open"),
+                context.texts().get("run.close"));
         this.open = open;
         Texts texts = context.texts();
-        Label sentence = Nodes.label(texts.get("changes.conflict.sentence"), "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
+        Label sentence = Nodes.paragraph(texts.get("changes.conflict.sentence"), "dialog-sentence");
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(

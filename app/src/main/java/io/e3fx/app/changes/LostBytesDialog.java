@@ -6,7 +6,6 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -22,8 +21,8 @@ final class LostBytesDialog extends RequestDialog {
                 owner,
                 Icon.WARNING,
                 texts.get("changes.lost.title"),
-                button(texts.get("changes.lost.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("changes.lost.action"),
+                texts.get("cancel"));
         this.goOn = goOn;
         keys.stream()
                 .limit(MOST_SHOWN)
@@ -31,9 +30,7 @@ final class LostBytesDialog extends RequestDialog {
         if (keys.size() > MOST_SHOWN) {
             content().getChildren().add(Nodes.label("\u2026", "dialog-path"));
         }
-        Label sentence = Nodes.label(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
+        Label sentence = Nodes.paragraph(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
         content().getChildren().add(sentence);
     }
 

@@ -31,7 +31,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private final ChangeTexts texts;
     private final ListView<Task> tasks;
     private final ListView<TaskFailure> failures = new ListView<>();
-    private final Label outcome = Nodes.label("", "footer-text");
+    private final Label outcome = Nodes.paragraph("", "footer-text");
     private final Button clear;
     private final EmptyState empty = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -55,8 +55,6 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         failures.setId("tasks-troubles");
         failures.setAccessibleText(texts.get("tasks.troubles.accessible"));
         failures.setCellFactory(_ -> new TroubleCell());
-        outcome.setWrapText(true);
-        outcome.setMinHeight(Label.USE_PREF_SIZE);
         outcome.getStyleClass().add("task-outcome");
         VBox report = new VBox(outcome, failures);
         report.setMinWidth(240);

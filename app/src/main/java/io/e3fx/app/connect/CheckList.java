@@ -74,9 +74,7 @@ final class CheckList extends VBox {
         picture.setMinSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
         Label name = Nodes.label(title, "step-title");
         name.setMinWidth(Region.USE_PREF_SIZE);
-        Label words = Nodes.label(details, "step-details");
-        words.setWrapText(true);
-        words.setMinHeight(Region.USE_PREF_SIZE);
+        Label words = Nodes.paragraph(details, "step-details");
         words.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(words, Priority.ALWAYS);
         Label duration = Nodes.label(time, "step-details");

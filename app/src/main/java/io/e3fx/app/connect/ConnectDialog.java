@@ -35,7 +35,7 @@ public final class ConnectDialog {
     private final Texts texts;
     private final Actions actions;
     private final ConnectFields fields;
-    private final Label problem = Nodes.label("", "field-problem");
+    private final Label problem = Nodes.paragraph("", "field-problem");
     private final CheckList list;
     private final Button connect;
     private final Button cancelCheck;
@@ -164,9 +164,7 @@ public final class ConnectDialog {
     }
 
     private VBox content() {
-        problem.setWrapText(true);
         problem.setId("dialog-problem");
-        problem.setMinHeight(Label.USE_PREF_SIZE);
         saved.setText(texts.get("connection.choose"));
         saved.setId("connection-choose");
         Nodes.show(saved, false);

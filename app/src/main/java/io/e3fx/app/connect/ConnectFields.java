@@ -265,10 +265,7 @@ final class ConnectFields extends VBox {
     }
 
     private Label remark(String text) {
-        Label remark = Nodes.label(texts.get(text), "remark");
-        remark.setWrapText(true);
-        remark.setMinHeight(Label.USE_PREF_SIZE);
-        return remark;
+        return Nodes.paragraph(texts.get(text), "remark");
     }
 
     private static HBox row(Node... fields) {

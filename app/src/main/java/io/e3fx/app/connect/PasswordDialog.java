@@ -7,7 +7,6 @@ import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.stage.Window;
@@ -29,17 +28,15 @@ public final class PasswordDialog extends RequestDialog {
                 owner,
                 Icon.CONNECT,
                 texts.get("connection.ask.title", connection.form().user()),
-                button(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("connect.action"),
+                texts.get("cancel"));
         this.connection = connection;
         boolean isMissing = connection.secrets() == Connection.Secrets.KEYCHAIN;
-        Label sentence = Nodes.label(
+        Label sentence = Nodes.paragraph(
                 texts.get(
                         isMissing ? "connection.ask.missing" : "connection.ask.sentence",
                         connection.form().withSshHost(connection.form().addresses())),
                 "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
         password.setId("ask-password");
         content().getChildren().addAll(sentence, field(texts.get("connect.password"), password));
         onClosed(() -> answered.accept(answer));

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.stage.Stage;
@@ -35,9 +36,9 @@ public final class SshPromptDialog extends RequestDialog {
                 prompt.isHostKey() ? Icon.WARNING : Icon.CONNECT,
                 texts.get(prompt.isHostKey() ? "ssh.hostKey.title" : "ssh.secret.title", prompt.host()),
                 prompt.isHostKey()
-                        ? button(texts.get("ssh.hostKey.action"), ButtonBar.ButtonData.APPLY)
-                        : button(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                        ? new ButtonType(texts.get("ssh.hostKey.action"), ButtonBar.ButtonData.APPLY)
+                        : new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE),
+                texts.get("cancel"));
         isHostKey = prompt.isHostKey();
         if (isHostKey) {
             widen();

@@ -10,9 +10,7 @@ import javafx.scene.layout.HBox;
 class PropertyLine extends HBox {
 
     PropertyLine(String name, Labeled value) {
-        Label heading = Nodes.label(name, "property-name");
-        heading.setWrapText(true);
-        heading.setMinHeight(USE_PREF_SIZE);
+        Label heading = Nodes.paragraph(name, "property-name");
         value.setMinWidth(USE_PREF_SIZE);
         getChildren().addAll(heading, Nodes.spacer(), value);
         setAlignment(Pos.BASELINE_LEFT);

@@ -35,7 +35,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private final Latest reading;
     private final Texts texts;
     private final VBox rows = new VBox();
-    private final Label remark = Nodes.label("", "remark");
+    private final Label remark = Nodes.paragraph("", "remark");
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private final Subscription following;
     private Optional<RecentVersions> shown = Optional.empty();
@@ -51,8 +51,6 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         this.texts = texts;
         getStyleClass().add("recent-history");
         rows.setId("recent-versions");
-        remark.setWrapText(true);
-        remark.setMinHeight(USE_PREF_SIZE);
         Button all = Nodes.button(Icon.HISTORY, texts.get("details.history.all"), showAll, Styles.SMALL);
         all.setId("full-history");
         getChildren()
@@ -95,10 +93,8 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     }
 
     private Node row(KeyNode version) {
-        Label name = Nodes.label(
+        Label name = Nodes.paragraph(
                 texts.get("details.history.version", version.version(), version.modRevision()), "property-name");
-        name.setWrapText(true);
-        name.setMinHeight(USE_PREF_SIZE);
         Label value = Nodes.label(preview(version.value().orElse(Bytes.EMPTY)), "command-text", "value-preview");
         VBox row = new VBox(name, value);
         row.getStyleClass().add("recent-version");

@@ -60,7 +60,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private final FlowPane steps = new FlowPane();
     private final Button set;
     private final Button remove;
-    private final Label problem = Nodes.label("", "field-problem");
+    private final Label problem = Nodes.paragraph("", "field-problem");
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<LeaseRow> leaseRow = Optional.empty();
@@ -113,8 +113,6 @@ public final class TtlPane extends VBox implements AutoCloseable {
         quiet.setId("ttl-quiet");
         quiet.setWrapText(true);
         quiet.setTooltip(new Tooltip(texts.get("ttl.quiet.tooltip")));
-        problem.setWrapText(true);
-        problem.setMinHeight(Label.USE_PREF_SIZE);
         problem.setId("ttl-problem");
         getChildren()
                 .addAll(

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -53,8 +52,8 @@ final class DifferencesDialog extends RequestDialog {
                 page.host().window(),
                 Icon.COPY,
                 page.text(side.name() + ".title"),
-                button(page.text("differences.look"), ButtonBar.ButtonData.OK_DONE),
-                button(page.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                page.text("differences.look"),
+                page.text("cancel"));
         this.side = side;
         this.survey = survey;
         this.context = page.context();

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -48,8 +47,8 @@ final class ExportDialog extends RequestDialog {
                 host.window(),
                 Icon.SAVE,
                 context.texts().get("export.title"),
-                button(context.texts().get("export.action"), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("export.action"),
+                context.texts().get("cancel"));
         this.host = host;
         this.model = model;
         this.context = context;

@@ -44,7 +44,7 @@ final class ExperimentsView extends BorderPane {
     private final Subscriptions subscriptions = new Subscriptions();
     private final ListView<Experiment> list = new ListView<>(FXCollections.observableArrayList(Experiment.values()));
     private final Label title = Nodes.label("", "page-title");
-    private final Label expectation = Nodes.label("");
+    private final Label expectation = Nodes.paragraph("");
     private final ComboBox<Duration> hold = new ComboBox<>(FXCollections.observableArrayList(HOLDS));
     private final Label holdLabel;
     private final Button action;
@@ -126,8 +126,6 @@ final class ExperimentsView extends BorderPane {
         HBox controls = new HBox(title, Nodes.spacer(), holdLabel, hold, action);
         controls.setAlignment(Pos.CENTER_LEFT);
         controls.getStyleClass().add("experiment-controls");
-        expectation.setWrapText(true);
-        expectation.setMinHeight(USE_PREF_SIZE);
         VBox header = new VBox(controls, Nodes.label(texts.get("expected"), "section-title"), expectation);
         header.getStyleClass().add("experiment-head");
         return header;

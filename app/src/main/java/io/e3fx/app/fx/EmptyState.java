@@ -17,7 +17,7 @@ public final class EmptyState extends VBox {
     private static final double HEIGHT_WITH_PICTURE = 260;
 
     private final Label title = Nodes.label("", "empty-title");
-    private final Label sentence = Nodes.label("", "empty-sentence");
+    private final Label sentence = Nodes.paragraph("", "empty-sentence");
     private final StackPane picture = new StackPane();
     private final FlowPane buttons = new FlowPane();
 
@@ -26,8 +26,6 @@ public final class EmptyState extends VBox {
         getStyleClass().add("empty-state");
         setAlignment(Pos.CENTER);
         picture.getStyleClass().add("empty-picture");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(USE_PREF_SIZE);
         heightProperty().subscribe(height -> Nodes.show(picture, height.doubleValue() >= HEIGHT_WITH_PICTURE));
         buttons.setAlignment(Pos.CENTER);
         buttons.getStyleClass().add("empty-buttons");

@@ -26,6 +26,14 @@ public final class Nodes {
         return label;
     }
 
+    /** A label that wraps and always gets the height of all its lines. */
+    public static Label paragraph(String text, String... styleClasses) {
+        Label label = label(text, styleClasses);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        return label;
+    }
+
     /** A button with a glyph and a text. */
     public static Button button(Icon icon, String text, Runnable action, String... styleClasses) {
         Button button = new Button(text, new IconView(icon));

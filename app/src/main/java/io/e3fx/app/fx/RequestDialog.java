@@ -22,22 +22,26 @@ import javafx.stage.Window;
 public abstract class RequestDialog {
 
     private final Dialog<ButtonType> dialog;
-    private final Label problem = Nodes.label("", "field-problem");
+    private final Label problem = Nodes.paragraph("", "field-problem");
     private final VBox content = new VBox();
     private final Button action;
     private final Node cancel;
 
+    /** A dialog whose action is the default button. */
+    protected RequestDialog(Window owner, Icon icon, String title, String action, String cancel) {
+        this(owner, icon, title, new ButtonType(action, ButtonBar.ButtonData.OK_DONE), cancel);
+    }
+
     /** The events that lead to a subclass come once it is shown. */
     @SuppressWarnings("this-escape")
-    protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, ButtonType cancelType) {
+    protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, String cancelText) {
+        ButtonType cancelType = new ButtonType(cancelText, ButtonBar.ButtonData.CANCEL_CLOSE);
         dialog = Dialogs.create(owner);
         dialog.setTitle(title);
 
         dialog.getDialogPane().getStyleClass().add("request-dialog");
         dialog.getDialogPane().getButtonTypes().setAll(actionType, cancelType);
-        problem.setWrapText(true);
         problem.setId("dialog-problem");
-        problem.setMinHeight(Label.USE_PREF_SIZE);
         Nodes.show(problem, false);
         content.getStyleClass().add("dialog-body");
         VBox all = new VBox(Dialogs.head(icon, title), content, problem);
@@ -61,8 +65,10 @@ public abstract class RequestDialog {
         });
     }
 
-    protected static ButtonType button(String text, ButtonBar.ButtonData data) {
-        return new ButtonType(text, data);
+    /** Styles the action as one that destroys data. */
+    protected final void markDestructive() {
+        action.getStyleClass().remove(Styles.ACCENT);
+        action.getStyleClass().add(Styles.DANGER);
     }
 
     protected final VBox content() {

@@ -1,10 +1,8 @@
 package io.e3fx.app.fx;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -37,20 +35,12 @@ public final class SureDialog extends RequestDialog {
 
     /** Asks. */
     public SureDialog(Window owner, Question question, Texts texts, Work work) {
-        super(
-                owner,
-                question.icon(),
-                question.title(),
-                button(question.action(), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        super(owner, question.icon(), question.title(), question.action(), texts.get("cancel"));
         this.work = work;
         if (question.tone() == Tone.DANGER) {
-            action().getStyleClass().remove(Styles.ACCENT);
-            action().getStyleClass().add(Styles.DANGER);
+            markDestructive();
         }
-        Label sentence = Nodes.label(question.sentence(), "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
+        Label sentence = Nodes.paragraph(question.sentence(), "dialog-sentence");
         content().getChildren().add(sentence);
     }
 

@@ -18,15 +18,13 @@ final class OverviewView extends BorderPane {
 
     private final Texts texts;
     private final Label verdict = Nodes.label("", "health-verdict");
-    private final Label explanation = Nodes.label("", "remark");
+    private final Label explanation = Nodes.paragraph("", "remark");
     private final VBox summary = new VBox(verdict, explanation);
 
     OverviewView(HealthViewModel health, FindingsView findings, Node topology, Texts texts) {
         this.texts = texts;
         verdict.setId("health-verdict");
         verdict.setGraphic(new IconView(Icon.CHECK));
-        explanation.setWrapText(true);
-        explanation.setMinHeight(USE_PREF_SIZE);
         summary.getStyleClass().add("health-summary");
         VBox column = new VBox(Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
         column.getStyleClass().add("health-column");

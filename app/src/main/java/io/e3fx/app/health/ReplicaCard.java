@@ -33,7 +33,7 @@ final class ReplicaCard extends VBox {
     private final Label modRevision = Nodes.label("", "stat-value");
     private final Label storeRevision = Nodes.label("", "stat-value");
     private final Label size = Nodes.label("", "stat-value");
-    private final Label remark = Nodes.label("", "remark");
+    private final Label remark = Nodes.paragraph("", "remark");
     private final TextArea value = new TextArea();
 
     ReplicaCard(String member, PageContext context) {
@@ -47,8 +47,6 @@ final class ReplicaCard extends VBox {
         value.setEditable(false);
         value.setWrapText(true);
         value.setAccessibleText(texts.get("replica.accessible", member));
-        remark.setWrapText(true);
-        remark.setMinHeight(USE_PREF_SIZE);
         HBox title = new HBox(Nodes.label(member, "member-name"), Nodes.spacer(), verdict);
         title.setAlignment(Pos.CENTER_LEFT);
         HBox stats = new HBox(

@@ -15,7 +15,6 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import java.util.function.Function;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -52,8 +51,8 @@ abstract class PastDialog<R> extends RequestDialog {
                 page.host().window(),
                 Icon.HISTORY,
                 page.text(name + ".title"),
-                button(page.text(name + ".action", 0), ButtonBar.ButtonData.OK_DONE),
-                button(page.text("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                page.text(name + ".action", 0),
+                page.text("run.close"));
         this.page = page;
         this.reading = reading;
         latest = new Latest(page.context().background());

@@ -1,13 +1,11 @@
 package io.e3fx.app.leases;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.stage.Window;
@@ -30,15 +28,12 @@ final class RevokeDialog extends RequestDialog {
                 owner,
                 Icon.DELETE,
                 texts.get("revoke.title", lease.name()),
-                button(texts.get("revoke.action", lease.keyCount()), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("revoke.action", lease.keyCount()),
+                texts.get("cancel"));
         this.revoke = revoke;
-        action().getStyleClass().remove(Styles.ACCENT);
-        action().getStyleClass().add(Styles.DANGER);
-        Label about = Nodes.label(sentence, "dialog-sentence");
+        markDestructive();
+        Label about = Nodes.paragraph(sentence, "dialog-sentence");
         about.setId("revoke-sentence");
-        about.setWrapText(true);
-        about.setMinHeight(Label.USE_PREF_SIZE);
         content().getChildren().add(about);
         if (lease.keyCount() > 0) {
             content().getStyleClass().add("past");

@@ -53,12 +53,10 @@ public final class LocalClustersView extends VBox {
 
     private HBox row(LocalClusters.Known cluster) {
         Label name = Nodes.label(cluster.name(), "connection-name");
-        Label state = Nodes.label(
+        Label state = Nodes.paragraph(
                 texts.get(
                         "localClusters." + cluster.state(), cluster.endpoints().size()),
                 "remark");
-        state.setWrapText(true);
-        state.setMinHeight(USE_PREF_SIZE);
         VBox words = new VBox(name, state);
         words.setMinWidth(0);
         Tooltip.install(words, new Tooltip(cluster.folder().toString()));

@@ -4,7 +4,6 @@ import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.stage.Window;
 
 /** Changes the memory of a stopped cluster. */
@@ -20,8 +19,8 @@ public final class MemoryDialog extends RequestDialog {
                 owner,
                 Icon.CLUSTER,
                 texts.get("clusterMemory.title", cluster.name()),
-                button(texts.get("clusterMemory.save"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("clusterMemory.save"),
+                texts.get("cancel"));
         this.clusters = clusters;
         this.cluster = cluster;
         this.texts = texts;

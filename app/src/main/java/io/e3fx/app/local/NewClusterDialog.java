@@ -15,7 +15,6 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -30,7 +29,7 @@ public final class NewClusterDialog extends RequestDialog {
     private final Texts texts;
     private final BiConsumer<String, ClusterSpec> start;
     private final TextField name = new TextField();
-    private final Label remark = Nodes.label("", "dialog-sentence");
+    private final Label remark = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
     private final PathField from;
     private int members;
@@ -48,12 +47,7 @@ public final class NewClusterDialog extends RequestDialog {
             Optional<Path> snapshot,
             Texts texts,
             BiConsumer<String, ClusterSpec> start) {
-        super(
-                owner,
-                Icon.CLUSTER,
-                texts.get("newCluster.title"),
-                button(texts.get("local.start"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        super(owner, Icon.CLUSTER, texts.get("newCluster.title"), texts.get("local.start"), texts.get("cancel"));
         this.taken = taken;
         this.texts = texts;
         this.start = start;
@@ -70,8 +64,6 @@ public final class NewClusterDialog extends RequestDialog {
         from.typed().setText(snapshot.map(Path::toString).orElse(""));
         from.typed().setAccessibleText(texts.get("newCluster.from"));
         from.addChooser("snapshot.open.file", () -> from.openFile(owner));
-        remark.setWrapText(true);
-        remark.setMinHeight(Label.USE_PREF_SIZE);
         content()
                 .getChildren()
                 .addAll(

@@ -1,6 +1,5 @@
 package io.e3fx.app.members;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -50,17 +48,15 @@ final class MaintenanceDialog extends RequestDialog {
                 owner,
                 kind.isRead() ? Icon.SAVE : Icon.WARNING,
                 context.texts().get("maintenance." + kind + ".title"),
-                button(context.texts().get("maintenance." + kind + ".action"), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("maintenance." + kind + ".action"),
+                context.texts().get("cancel"));
         this.owner = owner;
         this.kind = kind;
         this.model = model;
         this.context = context;
         this.start = start;
         this.revision = model.newestIndex();
-        Label sentence = Nodes.label(text(".sentence"), "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
+        Label sentence = Nodes.paragraph(text(".sentence"), "dialog-sentence");
         content().getChildren().add(sentence);
         typed.setId("maintenance-typed");
         switch (kind) {
@@ -71,8 +67,7 @@ final class MaintenanceDialog extends RequestDialog {
                             .add(sentence(
                                     context.texts().get("maintenance.RECLAIM.step." + step, Texts.number(revision))));
                 }
-                action().getStyleClass().remove(Styles.ACCENT);
-                action().getStyleClass().add(Styles.DANGER);
+                markDestructive();
             }
             case COMPACT -> {
                 String newest = Long.toString(model.newestIndex());

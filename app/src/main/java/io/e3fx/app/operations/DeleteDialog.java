@@ -1,6 +1,5 @@
 package io.e3fx.app.operations;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.changes.JournalLimits;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
@@ -19,7 +18,6 @@ import io.e3fx.launcher.client.Write;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -56,7 +54,7 @@ final class DeleteDialog extends RequestDialog {
     private final KeyAccess access;
     private final PageContext context;
     private final Actions actions;
-    private final Label sentence = Nodes.label("", "dialog-sentence");
+    private final Label sentence = Nodes.paragraph("", "dialog-sentence");
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private OptionalLong revision = OptionalLong.empty();
 
@@ -66,21 +64,18 @@ final class DeleteDialog extends RequestDialog {
                 owner,
                 Icon.DELETE,
                 context.texts().get(name(nodes, "title"), nodes.size()),
-                button(context.texts().get(name(nodes, "action"), nodes.size()), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get(name(nodes, "action"), nodes.size()),
+                context.texts().get("cancel"));
         this.nodes = List.copyOf(nodes);
         this.access = access;
         this.context = context;
         this.actions = actions;
-        action().getStyleClass().remove(Styles.ACCENT);
-        action().getStyleClass().add(Styles.DANGER);
+        markDestructive();
         nodes.stream().limit(NAMED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > NAMED) {
             addPath("\u2026");
         }
-        sentence.setWrapText(true);
         sentence.setId("delete-sentence");
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
         content().getChildren().add(sentence);
         onClosed(() -> isClosed.set(true));
         if (nodes.stream().anyMatch(KeyNode::isDirectory)) {

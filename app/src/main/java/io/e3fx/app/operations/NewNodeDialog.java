@@ -22,7 +22,6 @@ import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -88,8 +87,8 @@ public final class NewNodeDialog extends RequestDialog {
                 owner,
                 kind.icon,
                 context.texts().get("new." + kind.text + ".title"),
-                button(context.texts().get("new." + kind.text + ".action"), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("new." + kind.text + ".action"),
+                context.texts().get("cancel"));
         this.owner = owner;
         this.kind = kind;
         this.connection = place.connection();
@@ -110,9 +109,7 @@ public final class NewNodeDialog extends RequestDialog {
         content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
         if (isInOrder || mayLackSlash) {
-            Label remark = Nodes.label(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
-            remark.setWrapText(true);
-            remark.setMinHeight(Label.USE_PREF_SIZE);
+            Label remark = Nodes.paragraph(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
             content().getChildren().add(remark);
         }
         if (kind != Kind.DIRECTORY) {

@@ -16,7 +16,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -110,8 +109,8 @@ final class TransferDialog extends RequestDialog {
                 owner,
                 Icon.COPY,
                 title(question, context.texts()),
-                button(context.texts().get("transfer.look"), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("transfer.look"),
+                context.texts().get("cancel"));
         this.question = question;
         this.there = there;
         this.survey = survey;

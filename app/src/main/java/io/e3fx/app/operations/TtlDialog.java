@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
@@ -52,8 +51,8 @@ final class TtlDialog extends RequestDialog {
                 owner,
                 Icon.CLOCK,
                 context.texts().get("ttl.dialog.title"),
-                button(context.texts().get("ttl.dialog.action", paths.size()), ButtonBar.ButtonData.OK_DONE),
-                button(context.texts().get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                context.texts().get("ttl.dialog.action", paths.size()),
+                context.texts().get("cancel"));
         this.context = context;
         this.decided = decided;
         ToggleGroup group = new ToggleGroup();
@@ -71,13 +70,11 @@ final class TtlDialog extends RequestDialog {
         quiet.disableProperty().bind(remove.selectedProperty());
         quiet.setSelected(!hasSilentRefresh);
         Nodes.show(quiet, hasSilentRefresh);
-        Label what = Nodes.label(
+        Label what = Nodes.paragraph(
                 paths.size() == 1
                         ? paths.getFirst().toString()
                         : context.texts().get("ttl.dialog.many", paths.size()),
                 "dialog-path");
-        what.setWrapText(true);
-        what.setMinHeight(Label.USE_PREF_SIZE);
         VBox choices = new VBox(set, extend, remove);
         choices.getStyleClass().add("dialog-choices");
         content().getChildren().addAll(what, choices, field(text("ttl.typed.accessible"), time), quiet);

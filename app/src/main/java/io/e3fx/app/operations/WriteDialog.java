@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -53,8 +52,8 @@ final class WriteDialog extends RequestDialog {
     private final CheckBox dir = new CheckBox("dir");
     private final CheckBox refresh = new CheckBox();
     private final CheckBox recursive = new CheckBox();
-    private final Label line = Nodes.label("", "command-text");
-    private final Label answer = Nodes.label("", "write-answer");
+    private final Label line = Nodes.paragraph("", "command-text");
+    private final Label answer = Nodes.paragraph("", "write-answer");
 
     /**
      * Begins with a key, as it is shown.
@@ -66,8 +65,8 @@ final class WriteDialog extends RequestDialog {
                 page.host().window(),
                 Icon.TERMINAL,
                 page.text("write.title"),
-                button(page.text("write.action"), ButtonBar.ButtonData.OK_DONE),
-                button(page.text("write.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                page.text("write.action"),
+                page.text("write.close"));
         this.page = page;
         this.access = access;
         this.previewDelete = previewDelete;
@@ -92,12 +91,8 @@ final class WriteDialog extends RequestDialog {
             node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
             prevIndex.setText(Long.toString(node.modRevision()));
         });
-        line.setWrapText(true);
         line.setId("write-line");
-        line.setMinHeight(Label.USE_PREF_SIZE);
-        answer.setWrapText(true);
         answer.setId("write-answer");
-        answer.setMinHeight(Label.USE_PREF_SIZE);
         Nodes.show(answer, false);
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");

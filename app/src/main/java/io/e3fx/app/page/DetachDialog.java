@@ -6,7 +6,6 @@ import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
-import javafx.scene.control.ButtonBar;
 import javafx.stage.Window;
 
 /** Warns that changing a TTL detaches a key from its lease. */
@@ -16,12 +15,7 @@ final class DetachDialog extends RequestDialog {
 
     /** Names a leased key of the selection if one is known. */
     DetachDialog(Window owner, TtlRequests.Expiring leased, Texts texts, Runnable change) {
-        super(
-                owner,
-                Icon.WARNING,
-                texts.get("detach.title"),
-                button(texts.get("detach.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        super(owner, Icon.WARNING, texts.get("detach.title"), texts.get("detach.action"), texts.get("cancel"));
         this.change = change;
         content().getChildren().add(sentence(warning(leased, texts)));
     }

@@ -1,13 +1,11 @@
 package io.e3fx.app.page;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import java.util.Locale;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
@@ -25,20 +23,12 @@ final class ProductionDialog extends RequestDialog {
      * @param what the change in words
      */
     ProductionDialog(Window owner, String address, String what, Texts texts, Runnable change) {
-        super(
-                owner,
-                Icon.WARNING,
-                texts.get("production.title"),
-                button(texts.get("production.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        super(owner, Icon.WARNING, texts.get("production.title"), texts.get("production.action"), texts.get("cancel"));
         this.texts = texts;
         this.change = change;
-        action().getStyleClass().remove(Styles.ACCENT);
-        action().getStyleClass().add(Styles.DANGER);
+        markDestructive();
         word.setId("production-word");
-        Label sentence = Nodes.label(texts.get("production.sentence", address), "dialog-sentence");
-        sentence.setWrapText(true);
-        sentence.setMinHeight(Label.USE_PREF_SIZE);
+        Label sentence = Nodes.paragraph(texts.get("production.sentence", address), "dialog-sentence");
         Label path = Nodes.label(what, "dialog-path");
         path.setWrapText(true);
         content()

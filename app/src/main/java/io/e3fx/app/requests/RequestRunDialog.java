@@ -42,8 +42,8 @@ public final class RequestRunDialog {
     private final Texts texts;
     private final Function<? super Problem, String> sentences;
     private final TextArea line = new FormArea();
-    private final Label request = Nodes.label("", "command-text");
-    private final Label notes = Nodes.label("", "remark");
+    private final Label request = Nodes.paragraph("", "command-text");
+    private final Label notes = Nodes.paragraph("", "remark");
     private final Label status = Nodes.label("", "field-name");
     private final TextArea answer = new FormArea();
     private final Button send;
@@ -110,13 +110,9 @@ public final class RequestRunDialog {
     private void show(String title, Node... first) {
         dialog.setTitle(texts.get(title));
         request.setId("run-request");
-        request.setWrapText(true);
-        request.setMinHeight(Label.USE_PREF_SIZE);
         request.setMaxHeight(140);
         request.setMaxWidth(Double.MAX_VALUE);
         notes.setId("run-notes");
-        notes.setWrapText(true);
-        notes.setMinHeight(Label.USE_PREF_SIZE);
         status.setId("run-status");
         status.setWrapText(true);
         answer.setId("run-answer");

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
@@ -49,8 +48,8 @@ public final class GoToDialog extends RequestDialog {
                 page.host().window(),
                 Icon.SEARCH,
                 page.text("goTo.title"),
-                button(page.text("goTo.action"), ButtonBar.ButtonData.OK_DONE),
-                button(page.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                page.text("goTo.action"),
+                page.text("cancel"));
         this.open = open;
         marked = bookmarks.pathsProperty().get().stream().map(Key::toString).toList();
         top = String.valueOf(page.cluster().session().access().separator());

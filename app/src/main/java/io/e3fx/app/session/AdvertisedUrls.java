@@ -3,15 +3,11 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Member;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Whether members answer from here at the client URLs that they advertise. Waits; interruption ends it. */
 final class AdvertisedUrls {
@@ -32,24 +28,12 @@ final class AdvertisedUrls {
      * @param answering the ID of the member that answers at the address that was given
      */
     List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String answering) throws InterruptedException {
-        List<ConnectionFinding.Elsewhere> elsewhere = new ArrayList<>();
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Optional<ConnectionFinding.Elsewhere>>> asked = members.stream()
-                    .filter(member -> !member.clientUrls().isEmpty())
-                    .map(member -> executor.submit(() -> elsewhere(member, answering)))
-                    .toList();
-            try {
-                for (Future<Optional<ConnectionFinding.Elsewhere>> one : asked) {
-                    one.get().ifPresent(elsewhere::add);
-                }
-            } catch (InterruptedException given) {
-                executor.shutdownNow();
-                throw given;
-            } catch (ExecutionException defect) {
-                throw new IllegalStateException(defect.getCause());
-            }
-        }
-        return elsewhere;
+        List<Member> started = members.stream()
+                .filter(member -> !member.clientUrls().isEmpty())
+                .toList();
+        return FanOut.poll(started, member -> elsewhere(member, answering)).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<ConnectionFinding.Elsewhere> elsewhere(Member member, String answering)

@@ -6,6 +6,7 @@ import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
@@ -15,7 +16,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,9 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -149,22 +147,9 @@ final class MemberPoll implements Runnable {
                 isDenied = true;
             }
         }
-        List<Future<MemberView>> answers = new ArrayList<>();
-        for (Member member : known) {
-            answers.add(executor.submit(() -> ask(member)));
-        }
-        List<MemberView> members = new ArrayList<>();
-        for (Future<MemberView> answer : answers) {
-            try {
-                members.add(remember(answer.get()));
-            } catch (ExecutionException failure) {
-                if (failure.getCause() instanceof InterruptedException closed) {
-                    // A session that is closed interrupts all its threads, in any order.
-                    throw closed;
-                }
-                throw new IllegalStateException(failure.getCause());
-            }
-        }
+        List<MemberView> members = FanOut.poll(executor, known, this::ask).stream()
+                .map(this::remember)
+                .toList();
         ClusterView view = new ClusterView(members, problem);
         tellWhereMembersAnswer(view);
         return view;

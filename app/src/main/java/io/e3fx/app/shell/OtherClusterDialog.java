@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ComboBox;
 import javafx.stage.Window;
 
@@ -28,8 +27,8 @@ final class OtherClusterDialog extends RequestDialog {
                 owner,
                 Icon.COPY,
                 texts.get("copyToCluster.title"),
-                button(texts.get("copyToCluster.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("copyToCluster.action"),
+                texts.get("cancel"));
         this.pages = pages;
         this.chosen = chosen;
         cluster.setId("other-cluster");

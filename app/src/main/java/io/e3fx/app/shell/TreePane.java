@@ -52,7 +52,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final TreeMenu menu;
     private final Button newKey;
     private final Button firstKey;
-    private final Label chosen = Nodes.label("", "tree-chosen");
+    private final Label chosen = Nodes.paragraph("", "tree-chosen");
     private final Button showOther;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -94,8 +94,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
         StackPane keys = new StackPane();
         Nodes.fill(keys, tree, empty);
         setCenter(keys);
-        chosen.setWrapText(true);
-        chosen.setMinHeight(Label.USE_PREF_SIZE);
         chosen.setMaxWidth(Double.MAX_VALUE);
         setBottom(chosen);
         subscriptions.add(model.selectionProperty().subscribe(this::showChosen));

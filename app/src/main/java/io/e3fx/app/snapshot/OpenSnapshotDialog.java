@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ProgressBar;
 import javafx.stage.Window;
 import javafx.util.Subscription;
@@ -49,8 +48,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
                 owner,
                 Icon.DIRECTORY_OPEN,
                 texts.get("snapshot.open.title"),
-                button(texts.get("snapshot.open.action"), ButtonBar.ButtonData.OK_DONE),
-                button(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+                texts.get("snapshot.open.action"),
+                texts.get("cancel"));
         this.separator = separator;
         this.background = background;
         this.texts = texts;

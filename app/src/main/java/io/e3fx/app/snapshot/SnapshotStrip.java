@@ -31,7 +31,7 @@ public final class SnapshotStrip extends VBox {
         file.setId("snapshot-file");
         file.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         file.setTooltip(new Tooltip(snapshot.path().toString()));
-        Label facts = Nodes.label(
+        Label facts = Nodes.paragraph(
                 texts.get(
                         "snapshot.facts",
                         snapshot.revision(),
@@ -40,8 +40,6 @@ public final class SnapshotStrip extends VBox {
                         snapshot.keyCount()),
                 "remark");
         facts.setId("snapshot-facts");
-        facts.setWrapText(true);
-        facts.setMinHeight(USE_PREF_SIZE);
         VBox words = new VBox(file, facts);
         words.setMinWidth(0);
         HBox.setHgrow(words, Priority.ALWAYS);

@@ -23,9 +23,7 @@ final class SpacePane extends VBox {
 
     SpacePane(Space space, String title, StorageTexts texts) {
         getStyleClass().add("panel-head");
-        Label heading = Nodes.label(title);
-        heading.setWrapText(true);
-        heading.setMinHeight(USE_PREF_SIZE);
+        Label heading = Nodes.paragraph(title);
         SegmentedBar<Segment> bar = new SegmentedBar<>();
         bar.setSegmentViewFactory(segment -> swatch(segment.id));
         bar.setOrientation(Orientation.HORIZONTAL);

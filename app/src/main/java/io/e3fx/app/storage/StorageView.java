@@ -26,7 +26,7 @@ final class StorageView extends BorderPane {
     private final Consumer<Bytes> openKey;
     private final Label summary = Nodes.label("", "remark");
     private final Label status = Nodes.label("", "remark");
-    private final Label problem = Nodes.label("", "field-problem");
+    private final Label problem = Nodes.paragraph("", "field-problem");
     private final ProgressBar progress = new ProgressBar(0);
     private final Button scan = new Button();
 
@@ -46,8 +46,6 @@ final class StorageView extends BorderPane {
         });
         Nodes.show(scan, !isSnapshot);
         progress.setAccessibleText(texts.get("progress"));
-        problem.setWrapText(true);
-        problem.setMinHeight(USE_PREF_SIZE);
         Nodes.shownWhen(problem, problem.textProperty().isNotEmpty());
         Nodes.shownWhen(summary, summary.textProperty().isNotEmpty());
         setTop(new VBox(new PageHeader(texts.get("title"), summary, status, progress, scan), problem));

@@ -23,7 +23,7 @@ class RequestDialogTest {
             owner.setScene(new Scene(new Pane(), 900, 600));
             owner.getScene().getStylesheets().add("data:text/css,.request-dialog{-fx-max-width:560px;}");
             owner.show();
-            RequestDialog dialog = new RequestDialog(owner, Icon.WARNING, "Title", ButtonType.OK, ButtonType.CANCEL) {
+            RequestDialog dialog = new RequestDialog(owner, Icon.WARNING, "Title", ButtonType.OK, "Cancel") {
                 @Override
                 protected void send() {}
             };

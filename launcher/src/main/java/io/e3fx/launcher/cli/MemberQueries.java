@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
@@ -11,15 +12,10 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Asks the running members of a cluster about themselves, all at once. */
 final class MemberQueries {
@@ -83,20 +79,10 @@ final class MemberQueries {
 
     /** In the members' order. */
     static List<Told> of(ClusterStatus cluster) throws InterruptedException {
-        try (V2Client client = new V2Client(cluster.layout().endpoints(), IMPATIENT);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Told>> asked = new ArrayList<>();
-            for (ClusterStatus.Sighted seen : cluster.members()) {
-                asked.add(
-                        threads.submit(() -> ask(seen, client.via(seen.member().endpoint()))));
-            }
-            List<Told> told = new ArrayList<>();
-            for (Future<Told> one : asked) {
-                told.add(one.get());
-            }
-            return told;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot query a member", e);
+        try (V2Client client = new V2Client(cluster.layout().endpoints(), IMPATIENT)) {
+            return FanOut.poll(
+                    cluster.members(),
+                    seen -> ask(seen, client.via(seen.member().endpoint())));
         }
     }
 

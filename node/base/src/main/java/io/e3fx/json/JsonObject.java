@@ -199,7 +199,7 @@ public record JsonObject(SequencedMap<String, Object> fields) {
 
     private static Object value(JsonParser parser) {
         if (parser.streamReadContext().getNestingDepth() > MAX_DEPTH) {
-            throw new StreamReadException(parser, "the JSON is nested too deeply");
+            throw new StreamReadException(parser, "nested too deeply");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> read(parser);

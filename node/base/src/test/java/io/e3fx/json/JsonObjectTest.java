@@ -49,7 +49,8 @@ class JsonObjectTest {
 
     @Test
     void deepNestingIsRejected() {
-        assertThatThrownBy(() -> JsonObject.parse("{\"a\":".repeat(9_000))).hasMessage("the JSON is nested too deeply");
+        assertThatThrownBy(() -> JsonObject.parse("{\"a\":".repeat(9_000)))
+                .hasMessage("invalid JSON: nested too deeply");
     }
 
     @Test

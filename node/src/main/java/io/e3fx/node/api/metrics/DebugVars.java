@@ -31,9 +31,9 @@ final class DebugVars {
         List<String> arguments = member.self().commandLine().stream()
                 .map(argument -> USER_IN_URL.matcher(argument).replaceAll("://"))
                 .toList();
-        String lines = "{\n\"cmdline\": %s,\n\"memstats\": %s,\n\"raft.status\": %s\n}\n";
-        exchange.answerText(
-                200, ContentType.JSON_UTF8, lines.formatted(JsonStyle.GO.write(arguments), memory(), raft()));
+        String json = "{\n\"cmdline\": %s,\n\"memstats\": %s,\n\"raft.status\": %s\n}\n"
+                .formatted(JsonStyle.GO.write(arguments), memory(), raft());
+        exchange.answerText(200, ContentType.JSON_UTF8, json);
     }
 
     private static JsonObject memory() {

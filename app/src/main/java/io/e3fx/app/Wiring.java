@@ -56,7 +56,7 @@ public final class Wiring {
                 folder -> new LocalClusterControl(folder, clusterTexts),
                 clusterTexts,
                 background);
-        SettingsStore memory = new SettingsStore(settingsFile(home), settings, background, System.err::println);
+        SettingsStore memory = new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
         choices.wrapsProperty()
                 .subscribe(wraps -> memory.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
         window = new MainWindow(stage, clusters, theme, memory, context);
@@ -84,6 +84,10 @@ public final class Wiring {
      */
     public void tellDamagedSettings(Path kept) {
         window.warn(Texts.load().get("settings.damaged", kept));
+    }
+
+    private void warnOfUnsavedSettings(String cause) {
+        window.warn(Texts.load().get("settings.notSaved", cause));
     }
 
     /** Warns that changes are not saved, because this settings file has a newer format. */

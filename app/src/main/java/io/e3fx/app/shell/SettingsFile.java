@@ -85,7 +85,7 @@ public final class SettingsFile {
      */
     public synchronized void save(Settings settings) throws IOException {
         if (newerFile().isPresent()) {
-            throw new IOException("settings not saved: " + file + " was written by a newer version of e3fx");
+            throw new IOException(file + " was written by a newer version of e3fx");
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         try {

@@ -38,11 +38,12 @@ public final class SettingsStore {
     private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
     private final BooleanProperty keepsClustersRunning = new SimpleBooleanProperty();
     private volatile Settings settings;
+    private boolean hasWarned;
 
     /**
      * What was saved last.
      *
-     * @param warn told when settings can't be saved
+     * @param warn notified when the settings cannot be saved: once, and again after each change of the connections
      */
     public SettingsStore(SettingsFile file, Settings settings, Background background, Consumer<String> warn) {
         this.file = file;
@@ -51,8 +52,10 @@ public final class SettingsStore {
         this.warn = warn;
         production.set(settings.clusters().production());
         connections.set(settings.clusters().connections());
-        connections.subscribe(
-                now -> change(this.settings.with(this.settings.clusters().with(now))));
+        connections.subscribe(now -> {
+            hasWarned = false;
+            change(this.settings.with(this.settings.clusters().with(now)));
+        });
         keepsClustersRunning.set(settings.preferences().keepsClustersRunning());
         keepsClustersRunning.subscribe(now -> change(this.settings.withClustersKeptRunning(now)));
         columns.set(settings.dividers().columns());
@@ -210,7 +213,10 @@ public final class SettingsStore {
             return;
         }
         settings = next;
-        background.run(this::write, problem -> problem.ifPresent(warn));
+        background.run(this::write, problem -> {
+            problem.filter(_ -> !hasWarned).ifPresent(warn);
+            hasWarned = problem.isPresent();
+        });
     }
 
     /** Writes what holds by now: whoever comes last does not write what was before. */

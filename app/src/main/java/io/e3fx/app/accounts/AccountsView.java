@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.accounts.AccountSelection.Line;
 import io.e3fx.app.accounts.AccountSelection.Obstacle;
+import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.PageHeader;
 import io.e3fx.app.fx.Subscriptions;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -184,12 +184,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     }
 
     private <T> TableColumn<T, String> column(String name, double width, Function<T, String> text) {
-        TableColumn<T, String> column = new TableColumn<>(texts.get("accounts.column." + name));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
-        column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
-        return column;
+        return Columns.text(texts.get("accounts.column." + name), width, text);
     }
 
     /** Removes all commands, for the users and roles of a snapshot. */

@@ -3,6 +3,7 @@ package io.e3fx.app.changes;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.compare.ComparisonView;
+import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
@@ -14,7 +15,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -130,12 +130,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     }
 
     private TableColumn<JournalEntry, String> column(String name, double width, Function<JournalEntry, String> text) {
-        TableColumn<JournalEntry, String> column = new TableColumn<>(texts.get(name));
-        column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
-        return column;
+        return Columns.text(texts.get(name), width, text);
     }
 
     /** The newest entry stays chosen as others follow, unless a person has chosen another one. */

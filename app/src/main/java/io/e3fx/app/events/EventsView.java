@@ -2,6 +2,7 @@ package io.e3fx.app.events;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.compare.ComparisonView;
+import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
@@ -20,7 +21,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -220,12 +220,8 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     }
 
     private TableColumn<SeenEvent, String> column(String name, double width, Function<SeenEvent, String> text) {
-        TableColumn<SeenEvent, String> column = new TableColumn<>(texts.get("events.column." + name));
-        column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
+        TableColumn<SeenEvent, String> column = Columns.text(texts.get("events.column." + name), width, text);
         column.setMinWidth(Math.min(width, LEAST_WIDTH));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
         return column;
     }
 

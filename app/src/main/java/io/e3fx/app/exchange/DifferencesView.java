@@ -6,6 +6,7 @@ import io.e3fx.app.exchange.DifferencesViewModel.Row;
 import io.e3fx.app.exchange.DifferencesViewModel.State;
 import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.formats.ByteKind;
+import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
@@ -102,12 +102,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private TableColumn<Row, String> column(String name, double width, Function<Row, String> text) {
-        TableColumn<Row, String> column = new TableColumn<>(texts.get("differences.column." + name));
-        column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
+        TableColumn<Row, String> column = Columns.text(texts.get("differences.column." + name), width, text);
         column.setMinWidth(80);
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
         return column;
     }
 

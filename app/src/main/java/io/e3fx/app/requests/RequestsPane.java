@@ -2,6 +2,7 @@ package io.e3fx.app.requests;
 
 import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.geometry.Pos;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ContextMenu;
@@ -140,12 +140,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     }
 
     private TableColumn<LoggedRequest, String> column(String name, double width, Function<LoggedRequest, String> text) {
-        TableColumn<LoggedRequest, String> column = new TableColumn<>(texts.get("requests.column." + name));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
-        column.setCellValueFactory(row -> new ReadOnlyStringWrapper(text.apply(row.getValue())));
-        return column;
+        return Columns.text(texts.get("requests.column." + name), width, text);
     }
 
     private String status(LoggedRequest request) {

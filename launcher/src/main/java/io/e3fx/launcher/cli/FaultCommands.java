@@ -1,20 +1,20 @@
 package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.Order;
 import io.e3fx.launcher.cluster.TimeSpan;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx isolate|slow|heal}: the connections between the members, spoilt on purpose. */
+/** {@code e3fx isolate|slow|heal}: fault injection between members. */
 final class FaultCommands {
 
     private static final Duration LONGEST = Duration.ofHours(1);
@@ -22,8 +22,14 @@ final class FaultCommands {
 
     private FaultCommands() {}
 
-    /** The option {@code --for}. */
-    static final class Lasting {
+    /** Injects a fault that expires. */
+    abstract static class Timed extends MemberCommand {
+
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+        String member = "";
+
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
 
         @Option(
                 names = "--for",
@@ -33,16 +39,36 @@ final class FaultCommands {
                 description = "Duration of the fault, such as 30s, 5m or 1m30s; at most 1h (default: 60s).")
         private Duration time = Duration.ofMinutes(1);
 
-        Duration time(CommandSpec spec) {
-            return within(spec, "--for", time, LONGEST);
+        Timed(CommandContext place) {
+            super(place);
         }
-    }
 
-    private static Duration within(CommandSpec spec, String option, Duration time, Duration most) {
-        if (time.isPositive() && time.compareTo(most) <= 0) {
-            return time;
+        /** The request; throws a {@link ParameterException} for an invalid option. */
+        abstract Order order();
+
+        @Override
+        final void validate() {
+            var _ = order();
         }
-        throw new ParameterException(spec.commandLine(), option + " must be between 1ms and " + TimeSpan.format(most));
+
+        @Override
+        final void run(KnownCluster known, ClusterStatus seen)
+                throws CommandFailure, ClusterException, InterruptedException {
+            requireUp(known, seen, member);
+            give(known, order());
+        }
+
+        final Duration lasting() {
+            return within("--for", time, LONGEST);
+        }
+
+        final Duration within(String option, Duration value, Duration max) {
+            if (value.isPositive() && value.compareTo(max) <= 0) {
+                return value;
+            }
+            throw new ParameterException(
+                    spec.commandLine(), option + " must be between 1ms and " + TimeSpan.format(max));
+        }
     }
 
     /** {@code e3fx isolate MEMBER}. */
@@ -52,37 +78,16 @@ final class FaultCommands {
                 "Partition a member from its peers by dropping all traffic between them.",
                 "Clients can still reach it. The fault lasts until it expires or 'heal' clears it."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:done",
-                "1:the command failed, or the member or cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx isolate etcd2", "  e3fx isolate -c demo etcd1 --for 5m"})
-    static final class Isolate implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
-
-        @Mixin
-        private final Lasting lasting = new Lasting();
-
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        private String member = "";
-
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
+    static final class Isolate extends Timed {
 
         Isolate(CommandContext place) {
-            this.place = place;
+            super(place);
         }
 
         @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-            Order order = new Order.Isolate(member, lasting.time(spec));
-            return MemberOrder.give(place, cluster, Optional.of(member), order);
+        Order order() {
+            return new Order.Isolate(member, lasting());
         }
     }
 
@@ -93,19 +98,8 @@ final class FaultCommands {
                 "Add latency to the traffic between a member and its peers.",
                 "Replaces any earlier delay. The fault lasts until it expires or 'heal' clears it."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:done",
-                "1:the command failed, or the member or cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx slow etcd2", "  e3fx slow -c demo etcd1 --by 1s --for 5m"})
-    static final class Slow implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
+    static final class Slow extends Timed {
 
         @Option(
                 names = "--by",
@@ -115,23 +109,13 @@ final class FaultCommands {
                 description = "Latency added to each message; at most 1m (default: 200ms).")
         private Duration by = Duration.ofMillis(200);
 
-        @Mixin
-        private final Lasting lasting = new Lasting();
-
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        private String member = "";
-
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
-
         Slow(CommandContext place) {
-            this.place = place;
+            super(place);
         }
 
         @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-            Order order = new Order.Slow(member, within(spec, "--by", by, LONGEST_DELAY), lasting.time(spec));
-            return MemberOrder.give(place, cluster, Optional.of(member), order);
+        Order order() {
+            return new Order.Slow(member, within("--by", by, LONGEST_DELAY), lasting());
         }
     }
 
@@ -142,30 +126,22 @@ final class FaultCommands {
                 "Clear injected faults: partitions, latency and clock skew.",
                 "Applies to one member, or to all running members."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:done",
-                "1:the command failed, or the member or cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx heal", "  e3fx heal -c demo etcd2"})
-    static final class Heal implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
+    static final class Heal extends MemberCommand {
 
         @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "Member name (default: all running members).")
         private Optional<String> member = Optional.empty();
 
         Heal(CommandContext place) {
-            this.place = place;
+            super(place);
         }
 
         @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-            return MemberOrder.give(place, cluster, member, new Order.Heal(member));
+        void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
+            if (member.isPresent()) {
+                requireUp(known, seen, member.get());
+            }
+            give(known, new Order.Heal(member));
         }
     }
 }

@@ -4,11 +4,10 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.Order;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,22 +18,30 @@ final class MembershipCommands {
 
     private MembershipCommands() {}
 
-    private static int give(CommandContext place, KnownCluster known, Order order)
-            throws ClusterException, InterruptedException {
-        place.console().out().println(known.give(order, NodeRuntime.find()));
-        return ExitCode.OK;
-    }
+    /** A command that deletes a member's data, after confirmation. */
+    abstract static class Destructive extends MemberCommand {
 
-    /** A member of a cluster that runs. */
-    private static KnownCluster running(CommandContext place, ClusterOption cluster, String member)
-            throws CommandFailure, ClusterException {
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
-        var _ = MemberNames.require(seen, member);
-        if (!seen.isRunning()) {
-            throw CommandFailure.notRunning(known);
+        @Mixin
+        private final YesOption yes = new YesOption();
+
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+        private String member = "";
+
+        private final Function<String, Order> order;
+
+        Destructive(CommandContext place, Function<String, Order> order) {
+            super(place);
+            this.order = order;
         }
-        return known;
+
+        @Override
+        final void run(KnownCluster known, ClusterStatus seen)
+                throws CommandFailure, ClusterException, InterruptedException, IOException {
+            var _ = MemberNames.require(seen, member);
+            requireRunning(known, seen);
+            yes.confirm(place, "the data of member " + member);
+            give(known, order.apply(member));
+        }
     }
 
     /** {@code e3fx add}. */
@@ -44,19 +51,8 @@ final class MembershipCommands {
                 "Add a member to a running cluster and wait until it is ready.",
                 "As in etcd, all other members must be healthy and connected for at least 5 s."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:the member is ready",
-                "1:the member could not be added, or the cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx add", "  e3fx add -c demo --name spare"})
-    static final class Add implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
+    static final class Add extends MemberCommand {
 
         @Option(
                 names = "--name",
@@ -65,21 +61,18 @@ final class MembershipCommands {
         private Optional<String> name = Optional.empty();
 
         Add(CommandContext place) {
-            this.place = place;
+            super(place);
         }
 
         @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-            KnownCluster known = place.existing(cluster.name());
-            if (!known.look().isRunning()) {
-                throw CommandFailure.notRunning(known);
-            }
+        void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
+            requireRunning(known, seen);
             if (name.isPresent() && !ClusterHome.isName(name.get())) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
                         "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");
             }
-            return give(place, known, new Order.Add(name));
+            give(known, new Order.Add(name));
         }
     }
 
@@ -90,35 +83,11 @@ final class MembershipCommands {
                 "Remove a member from a running cluster and delete its data.",
                 "A majority of the other members must be healthy. The last member cannot be removed."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:the member was removed",
-                "1:the member could not be removed, or the member or cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx remove etcd4", "  e3fx remove -c demo etcd1 --yes"})
-    static final class Remove implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
-
-        @Mixin
-        private final YesOption yes = new YesOption();
-
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        private String member = "";
+    static final class Remove extends Destructive {
 
         Remove(CommandContext place) {
-            this.place = place;
-        }
-
-        @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-            KnownCluster known = running(place, cluster, member);
-            yes.confirm(place, "the data of member " + member);
-            return give(place, known, new Order.Remove(member));
+            super(place, Order.Remove::new);
         }
     }
 
@@ -129,35 +98,11 @@ final class MembershipCommands {
                 "Delete a member's data and re-add the member with a new ID.",
                 "Waits until it has caught up. All other members must be healthy."
             },
-            exitCodeListHeading = "%nExit statuses:%n",
-            exitCodeList = {
-                "0:the member is ready again",
-                "1:the command failed, or the member or cluster does not exist",
-                "2:invalid arguments",
-                "3:the cluster is not running"
-            },
             footer = {"", "Examples:", "  e3fx wipe etcd2", "  e3fx wipe -c demo etcd1 --yes"})
-    static final class Wipe implements Callable<Integer> {
-        private final CommandContext place;
-
-        @Mixin
-        private final ClusterOption cluster = new ClusterOption();
-
-        @Mixin
-        private final YesOption yes = new YesOption();
-
-        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
-        private String member = "";
+    static final class Wipe extends Destructive {
 
         Wipe(CommandContext place) {
-            this.place = place;
-        }
-
-        @Override
-        public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-            KnownCluster known = running(place, cluster, member);
-            yes.confirm(place, "the data of member " + member);
-            return give(place, known, new Order.Wipe(member));
+            super(place, Order.Wipe::new);
         }
     }
 }

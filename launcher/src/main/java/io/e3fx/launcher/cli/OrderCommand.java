@@ -4,28 +4,16 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberState;
-import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code e3fx start|stop|kill|pause|resume MEMBER…}: an order to the owner of the cluster. */
-@Command(
-        exitCodeListHeading = "%nExit statuses:%n",
-        exitCodeList = {
-            "0:done",
-            "1:the command failed, or the member or cluster does not exist",
-            "2:invalid arguments",
-            "3:the cluster is not running"
-        })
-final class OrderCommand implements Callable<Integer> {
+final class OrderCommand extends MemberCommand {
 
     /** The kind of an order. */
     enum Kind {
@@ -61,17 +49,13 @@ final class OrderCommand implements Callable<Integer> {
         }
     }
 
-    private final CommandContext place;
     private final Kind kind;
-
-    @Mixin
-    private final ClusterOption cluster = new ClusterOption();
 
     @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "Member name, such as etcd2.")
     private List<String> members = new ArrayList<>();
 
     private OrderCommand(CommandContext place, Kind kind) {
-        this.place = place;
+        super(place);
         this.kind = kind;
     }
 
@@ -87,20 +71,16 @@ final class OrderCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
+    void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
         for (String member : members) {
             MemberNames.require(seen, member);
         }
-        NodeRuntime runtime = NodeRuntime.find();
         for (String member : members) {
             refuseWithoutProcess(seen, member);
         }
         for (Order order : kind.orders(members)) {
-            place.console().out().println(known.give(order, runtime));
+            give(known, order);
         }
-        return ExitCode.OK;
     }
 
     private void refuseWithoutProcess(ClusterStatus seen, String member) throws CommandFailure {
@@ -110,8 +90,7 @@ final class OrderCommand implements Callable<Integer> {
             case KILL, PAUSE, RESUME -> true;
         };
         if (needsProcess && !hasProcess && seen.isRunning()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, member + " is not running: start it with 'e3fx start " + member + "'");
+            throw notRunning(member);
         }
         if (kind == Kind.RESUME && MemberNames.require(seen, member).state() instanceof MemberState.Up) {
             throw new CommandFailure(ExitCode.FAILED, member + " is not paused");

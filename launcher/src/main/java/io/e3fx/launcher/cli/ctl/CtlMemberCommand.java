@@ -2,25 +2,22 @@ package io.e3fx.launcher.cli.ctl;
 
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Member;
+import io.e3fx.text.GoFormat;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx ctl member}: the members of the cluster. */
 @Command(
         name = "member",
         description = "List, add, update and remove members.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
@@ -29,29 +26,15 @@ import picocli.CommandLine.Spec;
             "  e3fx ctl member update 8e9e05c52164694d http://10.0.0.4:12380",
             "  e3fx ctl member remove 8e9e05c52164694d"
         })
-final class CtlMemberCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class CtlMemberCommand extends CommandGroup {
 
     CtlMemberCommand(CtlCommand ctl) {
-        this.ctl = ctl;
-    }
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(ctl.console().out());
-        return CtlExitCode.OK;
+        super(ctl);
     }
 
     @Command(name = "list", description = "List the members and show which one is the leader.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
-        if (!Arguments.list(arguments).isEmpty()) {
-            return ctl.refuse("No arguments accepted");
-        }
-        return ctl.cluster(session -> {
+        return withoutArguments(arguments, session -> {
             List<Member> members = session.ask(client -> client.members()).value();
             Optional<Member> leader;
             try {
@@ -98,8 +81,8 @@ final class CtlMemberCommand implements Callable<Integer> {
             out.println("Added member named " + name + " with ID " + added.id() + " to cluster");
             List<Member> members = session.ask(client -> client.members()).value();
             out.println();
-            out.println("ETCD_NAME=" + quoted(name));
-            out.println("ETCD_INITIAL_CLUSTER=" + quoted(initialCluster(members, added, name)));
+            out.println("ETCD_NAME=" + GoFormat.quoted(name));
+            out.println("ETCD_INITIAL_CLUSTER=" + GoFormat.quoted(initialCluster(members, added, name)));
             out.println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
             return CtlExitCode.OK;
         });
@@ -181,10 +164,6 @@ final class CtlMemberCommand implements Callable<Integer> {
             member.peerUrls().forEach(url -> urls.add(shown + "=" + url));
         }
         return String.join(",", urls);
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private static String line(Member member, boolean isLeader) {

@@ -7,20 +7,16 @@ import io.e3fx.launcher.client.v2.AuthClient;
 import io.e3fx.launcher.client.v2.AuthRole;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx ctl role}: what users may do when authentication is on. */
 @Command(
         name = "role",
         description = "Add and remove roles, and change their permissions.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
@@ -28,7 +24,7 @@ import picocli.CommandLine.Spec;
             "  e3fx ctl role grant readers --path '/config/*' --read",
             "  e3fx ctl role revoke guest --path '/*' --readwrite"
         })
-final class RoleCommand implements Callable<Integer> {
+final class RoleCommand extends CommandGroup {
 
     /** What may be done with which keys. */
     static final class Permission {
@@ -100,19 +96,8 @@ final class RoleCommand implements Callable<Integer> {
                 throws EtcdException, InterruptedException;
     }
 
-    private final CtlCommand ctl;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     RoleCommand(CtlCommand ctl) {
-        this.ctl = ctl;
-    }
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(ctl.console().out());
-        return CtlExitCode.OK;
+        super(ctl);
     }
 
     @Command(name = "add", description = "Add a role with no permissions.")
@@ -141,10 +126,7 @@ final class RoleCommand implements Callable<Integer> {
 
     @Command(name = "list", description = "List all roles.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
-        if (!Arguments.list(arguments).isEmpty()) {
-            return ctl.refuse("No arguments accepted");
-        }
-        return ctl.cluster(session -> {
+        return withoutArguments(arguments, session -> {
             for (AuthRole role : session.ask(client -> client.auth().roles()).value()) {
                 ctl.done(role.name());
             }

@@ -7,20 +7,16 @@ import io.e3fx.launcher.client.User;
 import io.e3fx.launcher.client.v2.AuthClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx ctl user}: who may ask when authentication is on. */
 @Command(
         name = "user",
         description = "Add and remove users, and change their passwords and roles.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
@@ -29,7 +25,7 @@ import picocli.CommandLine.Spec;
             "  e3fx ctl user grant --roles readers ann",
             "  e3fx ctl -u root user list"
         })
-final class UserCommand implements Callable<Integer> {
+final class UserCommand extends CommandGroup {
 
     private static final String NO_NAME = "Please provide a username";
     private static final String NEW_PASSWORD = "New password: ";
@@ -46,19 +42,8 @@ final class UserCommand implements Callable<Integer> {
         Reply<User> of(AuthClient auth, String name, List<String> roles) throws EtcdException, InterruptedException;
     }
 
-    private final CtlCommand ctl;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     UserCommand(CtlCommand ctl) {
-        this.ctl = ctl;
-    }
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(ctl.console().out());
-        return CtlExitCode.OK;
+        super(ctl);
     }
 
     @Command(
@@ -98,10 +83,7 @@ final class UserCommand implements Callable<Integer> {
 
     @Command(name = "list", description = "List all users.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
-        if (!Arguments.list(arguments).isEmpty()) {
-            return ctl.refuse("No arguments accepted");
-        }
-        return ctl.cluster(session -> {
+        return withoutArguments(arguments, session -> {
             for (User user : session.ask(client -> client.auth().users()).value()) {
                 ctl.done(user.name());
             }

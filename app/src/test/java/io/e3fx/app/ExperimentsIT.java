@@ -22,6 +22,7 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.experiment.Experiment;
@@ -225,7 +226,7 @@ class ExperimentsIT {
     private static void assertHealed() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         for (MemberLayout member : cluster.layout().members()) {
-            try (AdminClient admin = KnownCluster.admin(member, ClientLimits.defaults())) {
+            try (AdminClient admin = new MemberAdmin(member, ClientLimits.defaults()).client()) {
                 assertThat(admin.faults().isNone()).as(member.name()).isTrue();
                 admin.barrier();
             }
@@ -233,7 +234,8 @@ class ExperimentsIT {
     }
 
     private static List<String> voterIds() throws Exception {
-        try (AdminClient admin = KnownCluster.admin(cluster.layout().members().getFirst(), ClientLimits.defaults())) {
+        try (AdminClient admin =
+                new MemberAdmin(cluster.layout().members().getFirst(), ClientLimits.defaults()).client()) {
             return admin.raft().voterIds();
         }
     }

@@ -36,7 +36,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     private final DifferencesViewModel model;
     private final Texts texts;
-    private final Label summary = Nodes.label("", "dialog-sentence");
+    private final Label summary = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox all = new CheckBox();
     private final TableView<Row> table = new TableView<>();
     private final ComparisonView comparison;
@@ -55,8 +55,6 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         this.comparison = comparison;
         getStyleClass().add("plan");
         summary.setId("differences-summary");
-        summary.setWrapText(true);
-        summary.setMinHeight(Label.USE_PREF_SIZE);
         losses = new LossesView(texts);
         all.setId("differences-all");
         all.setText(texts.get("differences.all"));

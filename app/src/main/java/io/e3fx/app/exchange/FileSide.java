@@ -28,9 +28,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public List<Node> fields() {
-        Label kinds = Nodes.label(texts.get("import.kinds"), "remark");
-        kinds.setWrapText(true);
-        kinds.setMinHeight(Label.USE_PREF_SIZE);
+        Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
         Node field = RequestDialog.field(texts.get("import.file"), place);
         place.typed().setAccessibleText(texts.get("import.file"));
         return List.of(field, kinds);

@@ -31,10 +31,8 @@ final class LossesView extends VBox {
     private Label sentence(Loss loss, List<String> names, int count) {
         String some = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
                 + (names.size() > MOST_NAMED ? ", \u2026" : "");
-        Label label = Nodes.label(texts.get("loss." + loss, count, some), "dialog-sentence");
+        Label label = Nodes.paragraph(texts.get("loss." + loss, count, some), "dialog-sentence");
         label.setGraphic(new IconView(Icon.WARNING));
-        label.setWrapText(true);
-        label.setMinHeight(Label.USE_PREF_SIZE);
         return label;
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys;
 
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.ColumnWidths.Column;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -48,8 +48,8 @@ final class ColumnHeader extends HBox {
         getChildren().addAll(names, aboveBar);
         setOnContextMenuRequested(request -> {
             new ContextMenu(
-                            item(texts.get("menu.fitColumns"), this::fit),
-                            item(texts.get("menu.resetColumns"), this::reset))
+                            Nodes.menuItem(texts.get("menu.fitColumns"), this::fit),
+                            Nodes.menuItem(texts.get("menu.resetColumns"), this::reset))
                     .show(getScene().getWindow(), request.getScreenX(), request.getScreenY());
             request.consume();
         });
@@ -84,12 +84,6 @@ final class ColumnHeader extends HBox {
                         table.cells().stream().mapToDouble(row -> row.fitting(column)))
                 .max()
                 .orElse(ColumnWidths.LEAST);
-    }
-
-    private static MenuItem item(String text, Runnable action) {
-        MenuItem item = new MenuItem(text);
-        item.setOnAction(_ -> action.run());
-        return item;
     }
 
     /** The line of names; the edges go where its columns end. */

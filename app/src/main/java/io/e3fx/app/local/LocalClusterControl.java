@@ -11,6 +11,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.LogTail;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.NodeStatus;
@@ -111,67 +112,33 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<String> stay(Staying staying) {
-        try {
-            if (current().isPresent()) {
+        return ifOpen(
                 switch (staying) {
-                    case KEPT_RUNNING -> current().get().keepRunning();
-                    case ENDS_WITH_APP -> current().get().endWithOwner();
-                }
-            }
-            return Optional.empty();
-        } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
-        }
+                    case KEPT_RUNNING -> LocalCluster::keepRunning;
+                    case ENDS_WITH_APP -> LocalCluster::endWithOwner;
+                });
     }
 
     @Override
     public Optional<String> start(String member) {
-        try {
-            if (current().isPresent()) {
-                current().get().start(member);
-            }
-            return Optional.empty();
-        } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
-        }
+        return ifOpen(open -> open.start(member));
     }
 
     @Override
     public void stop(String member) {
-        try {
-            if (current().isPresent()) {
-                current().get().stop(member);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = ifOpen(open -> open.stop(member));
     }
 
     @Override
     public void kill(String member) {
-        try {
-            if (current().isPresent()) {
-                current().get().kill(member);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = ifOpen(open -> open.kill(member));
     }
 
     @Override
     public Optional<String> lead(String member) {
-        try {
-            Optional<LocalCluster> running = having(member);
-            if (running.isPresent()) {
-                new KnownCluster(folder).makeLeader(running.get().layout().member(member));
-            }
-            return Optional.empty();
-        } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return having(member)
+                .flatMap(_ -> ifOpen(open ->
+                        new KnownCluster(folder).makeLeader(open.layout().member(member))));
     }
 
     @Override
@@ -185,29 +152,16 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<String> carryOut(Order order) {
-        try {
-            if (current().isPresent()) {
-                var _ = current().get().carryOut(order);
-            }
-            return Optional.empty();
-        } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return ifOpen(open -> open.carryOut(order));
     }
 
     @Override
     public void awaitDown() {
-        try {
-            Optional<LocalCluster> running = current();
-            if (running.isPresent()) {
-                running.get().awaitDown();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = ifOpen(LocalCluster::awaitDown);
+    }
+
+    private Optional<String> ifOpen(ClusterChange<LocalCluster> change) {
+        return current().flatMap(open -> change.attempt(open, texts));
     }
 
     @Override
@@ -276,9 +230,10 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                 if (status(member.name())
                         .filter(NodeStatus.Running.class::isInstance)
                         .isPresent()) {
-                    KnownCluster.faults(member, FAULT_LIMITS).stream()
-                            .flatMap(found -> found.faults().stream())
-                            .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
+                    new MemberAdmin(member, FAULT_LIMITS)
+                            .faults().stream()
+                                    .flatMap(found -> found.faults().stream())
+                                    .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
                 }
             }
         } catch (InterruptedException _) {

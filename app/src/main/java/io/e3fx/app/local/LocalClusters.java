@@ -160,12 +160,8 @@ public final class LocalClusters implements AutoCloseable {
         change(known -> known.setMemory(memory), cluster, done);
     }
 
-    private interface Change {
-        void apply(KnownCluster cluster) throws ClusterException, InterruptedException;
-    }
-
-    private void change(Change change, Known cluster, Consumer<Optional<String>> done) {
-        background.run(() -> problem(change, new KnownCluster(cluster.folder())), problem -> {
+    private void change(ClusterChange<KnownCluster> change, Known cluster, Consumer<Optional<String>> done) {
+        background.run(() -> change.attempt(new KnownCluster(cluster.folder()), texts), problem -> {
             look();
             done.accept(problem);
         });
@@ -182,18 +178,6 @@ public final class LocalClusters implements AutoCloseable {
     public void giveUp() {
         try (ExecutorService ending = Background.virtualThreads()) {
             opened.forEach(control -> ending.execute(control::close));
-        }
-    }
-
-    private Optional<String> problem(Change change, KnownCluster cluster) {
-        try {
-            change.apply(cluster);
-            return Optional.empty();
-        } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 

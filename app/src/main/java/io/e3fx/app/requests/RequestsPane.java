@@ -173,10 +173,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     }
 
     private MenuItem item(String name, Runnable action) {
-        MenuItem item = new MenuItem(texts.get(name));
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> action.run());
-        return item;
+        return Nodes.menuItem(texts.get(name), action);
     }
 
     private void copy(BiFunction<RequestText, RawRequest, String> format, String what) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.KeyTreeView;
@@ -237,9 +238,6 @@ final class TreeMenu {
     }
 
     private MenuItem item(String name, Runnable action) {
-        MenuItem item = new MenuItem(texts.get(name));
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> action.run());
-        return item;
+        return Nodes.menuItem(texts.get(name), action);
     }
 }

@@ -107,9 +107,6 @@ final class KeyTabHandle extends HBox {
     }
 
     private MenuItem item(String name, Runnable action) {
-        MenuItem item = new MenuItem(texts.get(name));
-        item.setMnemonicParsing(false);
-        item.setOnAction(_ -> action.run());
-        return item;
+        return Nodes.menuItem(texts.get(name), action);
     }
 }

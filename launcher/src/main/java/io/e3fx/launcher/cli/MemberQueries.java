@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.admin.MemberFaults;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberState;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +95,7 @@ final class MemberQueries {
                         .filter(told -> told.stats().isPresent())
                         .findFirst());
         return asked.isPresent()
-                ? KnownCluster.unprotectedKeyspace(asked.get().seen().member(), IMPATIENT)
+                ? new MemberAdmin(asked.get().seen().member(), IMPATIENT).unprotectedKeyspace()
                 : Optional.empty();
     }
 
@@ -103,7 +103,7 @@ final class MemberQueries {
         if (!(seen.state() instanceof MemberState.Up)) {
             return Told.nothing(seen);
         }
-        Optional<MemberFaults> faults = KnownCluster.faults(seen.member(), IMPATIENT);
+        Optional<MemberFaults> faults = new MemberAdmin(seen.member(), IMPATIENT).faults();
         try {
             MemberStats stats = member.stats().value();
             boolean isServing = member.isReady();

@@ -3,8 +3,6 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.admin.AdminClient;
-import io.e3fx.launcher.client.admin.MemberFaults;
 import io.e3fx.launcher.client.admin.SpaceQuota;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -170,55 +168,15 @@ public final class KnownCluster {
         throw problem;
     }
 
-    /**
-     * The faults on purpose of this member.
-     *
-     * @param limits how long it may take to answer
-     * @return absent when the member does not answer
-     */
-    public static Optional<MemberFaults> faults(MemberLayout member, ClientLimits limits) throws InterruptedException {
-        try {
-            return Optional.of(new MemberAdmin(member, limits).faults());
-        } catch (ClusterException _) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled.
-     *
-     * @param limits how long the member may take to respond
-     * @return empty if there is none, or the member does not respond
-     */
-    public static Optional<String> unprotectedKeyspace(MemberLayout member, ClientLimits limits)
-            throws InterruptedException {
-        try {
-            return new MemberAdmin(member, limits).unprotectedKeyspace();
-        } catch (ClusterException _) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * A client with the member's admin token, which is valid until the member restarts. The caller closes it.
-     *
-     * @throws IOException when the token cannot be read
-     */
-    public static AdminClient admin(MemberLayout member, ClientLimits limits) throws IOException {
-        return new MemberAdmin(member, limits).client();
-    }
-
     /** The quota and alarms, according to the first member that responds in time, and whether the disk is full. */
     public StorageStatus storage(ClusterStatus seen) throws InterruptedException {
         boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
                 && folder.toFile().getTotalSpace() > 0;
         for (ClusterStatus.Sighted member : seen.members()) {
             if (member.state() instanceof MemberState.Up) {
-                try {
-                    SpaceQuota quota = new MemberAdmin(member.member(), QUICK).quota();
-                    return new StorageStatus(name(), Optional.of(quota), isDiskFull);
-                } catch (ClusterException _) {
-                    // The next member may respond.
+                Optional<SpaceQuota> quota = new MemberAdmin(member.member(), QUICK).quota();
+                if (quota.isPresent()) {
+                    return new StorageStatus(name(), quota, isDiskFull);
                 }
             }
         }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param member the member
  * @param limits how long a request may take
  */
-record MemberAdmin(MemberLayout member, ClientLimits limits) {
+public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Enough for a member with many keys and a slow disk. */
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(2);
@@ -54,13 +54,14 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
         return new SavedCluster(ask("cannot take a snapshot", AdminClient::snapshot));
     }
 
-    /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled. */
-    Optional<String> unprotectedKeyspace() throws ClusterException, InterruptedException {
-        return ask("does not report its auth status", AdminClient::unprotectedKeyspace);
+    /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled; empty also without a response. */
+    public Optional<String> unprotectedKeyspace() throws InterruptedException {
+        return poll(AdminClient::unprotectedKeyspace).flatMap(keyspace -> keyspace);
     }
 
-    SpaceQuota quota() throws ClusterException, InterruptedException {
-        return ask("does not report its quota", AdminClient::quota);
+    /** Empty if the member does not respond. */
+    Optional<SpaceQuota> quota() throws InterruptedException {
+        return poll(AdminClient::quota);
     }
 
     /** A client that may change the membership while auth is enabled; the caller closes it. */
@@ -68,9 +69,9 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
         return V2Client.withAdminToken(member.endpoint(), token());
     }
 
-    /** The faults on purpose. */
-    MemberFaults faults() throws ClusterException, InterruptedException {
-        return ask("does not report its injected faults", AdminClient::faults);
+    /** The injected faults; empty if the member does not respond. */
+    public Optional<MemberFaults> faults() throws InterruptedException {
+        return poll(AdminClient::faults);
     }
 
     /** Loses all messages between the member and the others for this time. */
@@ -118,6 +119,14 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
         }
     }
 
+    private <T> Optional<T> poll(Request<T> request) throws InterruptedException {
+        try (AdminClient admin = client()) {
+            return Optional.of(request.send(admin));
+        } catch (IOException | EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
     private <T> T ask(String problem, Request<T> request) throws ClusterException, InterruptedException {
         try (AdminClient admin = client()) {
             return request.send(admin);
@@ -129,7 +138,7 @@ record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /** Valid until the member restarts; the caller closes it. */
-    AdminClient client() throws IOException {
+    public AdminClient client() throws IOException {
         return new AdminClient(member.endpoint(), token(), limits);
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.launcher.cluster.StorageStatus;
@@ -38,7 +39,8 @@ final class Preflight {
         for (ClusterStatus.Sighted one : seen.members()) {
             if (!(one.state() instanceof MemberState.Up)) {
                 down.add(one.member().name());
-            } else if (KnownCluster.faults(one.member(), ClientLimits.defaults())
+            } else if (new MemberAdmin(one.member(), ClientLimits.defaults())
+                    .faults()
                     .filter(faults -> !faults.isNone())
                     .isPresent()) {
                 faulty.add(one.member().name());

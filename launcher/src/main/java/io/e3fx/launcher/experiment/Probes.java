@@ -11,7 +11,7 @@ import io.e3fx.launcher.client.admin.RaftStatus;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.ClusterLayout;
-import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.experiment.Observation.Operation;
 import io.e3fx.messages.RangeRequest;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class Probes implements AutoCloseable {
     private AdminClient admin(String member) throws IOException {
         AdminClient admin = admins.get(member);
         if (admin == null) {
-            admin = KnownCluster.admin(layout.member(member), limits);
+            admin = new MemberAdmin(layout.member(member), limits).client();
             admins.put(member, admin);
         }
         return admin;

@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.NodeStatus;
@@ -133,7 +134,7 @@ class ExperimentIT {
 
     private static void assertNoFaults() throws InterruptedException {
         for (MemberLayout member : cluster.layout().members()) {
-            assertThat(KnownCluster.faults(member, ClientLimits.defaults()))
+            assertThat(new MemberAdmin(member, ClientLimits.defaults()).faults())
                     .hasValueSatisfying(faults -> assertThat(faults.isNone()).isTrue());
         }
     }

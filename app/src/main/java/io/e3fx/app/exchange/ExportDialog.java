@@ -142,7 +142,8 @@ final class ExportDialog extends RequestDialog {
     private void propose(FileFormat wanted) {
         Path path = place.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
-        place.typed().setText(path.toString().replaceFirst("\\.(json|ya?ml|env|properties|csv)$", "") + end);
+        place.typed()
+                .setText(path.toString().replaceFirst("(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
     }
 
     private static String name(List<Key> paths) {

@@ -15,7 +15,7 @@ final class MemoryOption {
             converter = Converter.class,
             description = {
                 "Maximum heap of each member, such as 512m or 8g (default: 1/4 of the RAM, up to 2g).",
-                "It is stored with the cluster and sets the v3 quota: 571 MiB with 2g, 2.4 GiB with 8g."
+                "It is stored with the cluster and sets the v3 quota: 571 MiB with 2g, 2.3 GiB with 8g."
             })
     private Optional<MemberMemory> memory = Optional.empty();
 

@@ -165,8 +165,7 @@ final class StatusCommand implements Callable<Integer> {
             case DEGRADED -> {
                 String silent = report.members().stream()
                         .filter(member -> !member.isServing())
-                        .map(member ->
-                                member.name() + " (" + PsCommand.state(member).toLowerCase(Locale.ROOT) + ")")
+                        .map(member -> member.name() + " (" + problem(member) + ")")
                         .collect(Collectors.joining(", "));
                 yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count
                         + (silent.isEmpty() ? "" : "; not ready: " + silent)
@@ -229,5 +228,10 @@ final class StatusCommand implements Callable<Integer> {
             case DETACHED -> "detached";
             case NONE -> "nobody";
         };
+    }
+
+    /** The state of a member that is not ready: "stopped", or "no leader" for "Up (no leader)". */
+    private static String problem(MemberQueries.Told member) {
+        return PsCommand.state(member).replaceFirst("^Up \\((.*)\\)$", "$1").toLowerCase(Locale.ROOT);
     }
 }

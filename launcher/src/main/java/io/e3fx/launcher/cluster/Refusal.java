@@ -23,8 +23,8 @@ public record Refusal(Reason reason, List<String> values) {
         WIPES_LAST("%s is the last member: stop the cluster and use 'reset' to delete its data"),
         JOIN_UNFINISHED("a membership change for %1$s is incomplete: run 'start %1$s' or 'remove %1$s' first"),
         REMOVAL_UNFINISHED("a membership change for %1$s is incomplete: run 'remove %1$s' first"),
-        OTHERS_SILENT("a member can be added only while all others are ready; not ready: %s; 'start' or"
-                + " 'remove' them first"),
+        OTHERS_SILENT("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
+                + " 'heal' or 'remove' them first"),
         NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
         NO_OTHER("no other member is ready");
 

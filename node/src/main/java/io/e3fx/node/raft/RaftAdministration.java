@@ -111,7 +111,7 @@ final class RaftAdministration implements Administration {
         RaftServer.Division division = consensus.division();
         RaftPeerId leader = division.getInfo().getLeaderId();
         if (leader == null) {
-            return notPossible("there is no leader");
+            return notPossible("this member has no leader");
         }
         if (leader.equals(division.getId())) {
             return handOver(member);

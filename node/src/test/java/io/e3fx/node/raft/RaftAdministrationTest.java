@@ -105,7 +105,7 @@ class RaftAdministrationTest {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId alone = cluster.ids().getFirst();
             cluster.start(alone);
-            assertRefused(cluster, alone, alone, "there is no leader");
+            assertRefused(cluster, alone, alone, "this member has no leader");
         }
     }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code e3fx ctl rm KEY}: removes a key or a directory. */
 @Command(
         name = "rm",
-        description = "Remove a key, or with --dir or --recursive a directory.",
+        description = "Remove a key, or a directory if --dir or --recursive is given.",
         footer = {
             "",
             "Examples:",

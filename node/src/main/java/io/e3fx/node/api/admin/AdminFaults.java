@@ -90,10 +90,10 @@ final class AdminFaults {
             Duration lasting = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.LONGEST.toMillis()));
             if (faults.traffic().begin(fault, lasting)) {
                 LOG.info(
-                        "fault injected effect={} delayMillis={} directions={} peer={} lastingMillis={}",
+                        "fault injected effect={} delayMillis={} direction={} peer={} durationMillis={}",
                         form.firstText("effect").orElseThrow(),
                         fault.effect() instanceof Effect.Delay(Duration by) ? by.toMillis() : 0,
-                        fault.directions(),
+                        form.firstText("direction").orElse("both"),
                         fault.peer().map(MemberId::text).orElse("all"),
                         lasting.toMillis());
                 show(exchange, faults);

@@ -43,7 +43,7 @@ final class EditorFooter extends HBox {
         counted = value;
         ValueSize now = ValueSize.of(value);
         // Binary data has no lines, and its decoded view has others.
-        String bytes = Texts.number(now.byteCount());
+        long bytes = now.byteCount();
         size.setText(
                 value.isText()
                         ? texts.get("editor.size", bytes, now.lineCount())

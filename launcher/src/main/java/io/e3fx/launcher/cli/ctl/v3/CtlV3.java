@@ -240,7 +240,7 @@ public final class CtlV3 {
                 V3Flag.FROM_KEY);
         add(ctl, "version", "", "Print the version.", this::version);
         CommandLine help = new CommandLine(new CommandLine.HelpCommand());
-        help.getCommandSpec().usageMessage().header("Show help for a command.");
+        help.getCommandSpec().usageMessage().header(new String[0]).description("Show help for a command.");
         ctl.addSubcommand(help);
         configure(ctl);
         return ctl;

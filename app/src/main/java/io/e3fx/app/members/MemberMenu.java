@@ -8,6 +8,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.geometry.Side;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -36,6 +37,8 @@ final class MemberMenu extends MenuButton {
         getStyleClass().addAll(Styles.BUTTON_ICON, Styles.SMALL, Styles.FLAT, Tweaks.NO_ARROW);
         setTooltip(new Tooltip(texts.get("member.menu", member)));
         setAccessibleText(texts.get("member.menu", member));
+        // Where it fits neither below nor above, the menu would cover the button, and a double click would run an item.
+        setPopupSide(Side.RIGHT);
         setOnShowing(_ -> list());
     }
 

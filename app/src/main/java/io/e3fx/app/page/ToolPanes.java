@@ -32,6 +32,7 @@ public final class ToolPanes extends BorderPane {
     /** The ID of the page with the sections. */
     public static final String CLUSTER = "cluster";
 
+    private final BorderPane head = new BorderPane();
     private final VBox banners = new VBox();
     private final List<PaletteAction> places = new ArrayList<>();
     private final String paletteGroup;
@@ -63,13 +64,17 @@ public final class ToolPanes extends BorderPane {
         VBox rail = new VBox();
         rail.getStyleClass().add("rail");
         StackPane page = holder();
-        pages = new Deck(rail, content -> page.getChildren().setAll(content));
+        pages = new Deck(rail, content -> {
+            // Above the banners, so that one that appears or disappears does not move the tabs under the pointer.
+            head.setCenter(content.equals(section) ? tabs : null);
+            page.getChildren().setAll(content);
+        });
         addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
         if (hasClusterPage) {
-            addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, stack(tabs, section));
+            addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, section);
         }
 
-        BorderPane body = stack(banners, page);
+        BorderPane body = stack(new VBox(head, banners), page);
         body.setMinWidth(0);
         setLeft(rail);
         setCenter(body);
@@ -114,7 +119,12 @@ public final class ToolPanes extends BorderPane {
         sections.add(id, button, content);
     }
 
-    /** Puts a node above every page, below those that are there. It takes no space while it is not managed. */
+    /** Puts a node at the top of every page, above the tabs of the Cluster page and the banners. */
+    public void setStrip(Node strip) {
+        head.setTop(strip);
+    }
+
+    /** Puts a node above the content of every page, below those that are there. It takes no space while it is not managed. */
     public void addBanner(Node banner) {
         banners.getChildren().add(banner);
     }

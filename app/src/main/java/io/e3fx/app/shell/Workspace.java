@@ -131,7 +131,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         SplitPane.setResizableWithParent(treePane, false);
         SplitPane.setResizableWithParent(detailsView, false);
         panes = new ToolPanes(split, dividers.tools(), !isSnapshot(), context.texts());
-        panes.addBanner(cluster.session()
+        panes.setStrip(cluster.session()
                 .snapshotSummary()
                 .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ExchangeTool.COMPARE, texts))
                 .orElseGet(this::strip));

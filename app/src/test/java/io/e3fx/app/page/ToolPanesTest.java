@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
@@ -72,6 +73,28 @@ class ToolPanesTest {
             page.applyCss();
             page.layout();
             assertThat(details.getWidth()).isCloseTo(keys.getWidth() / 4, within(10.0));
+        });
+    }
+
+    @Test
+    void aBannerDoesNotMoveTheTabsOfTheClusterPage(FxRobot robot) {
+        robot.interact(() -> {
+            panes.addClusterSection("section", "Section", new StackPane());
+            panes.addBanner(remark);
+            panes.open("section");
+            page.applyCss();
+            page.layout();
+            Node tab = panes.lookup("#section-section");
+            double y = tab.localToScene(0, 0).getY();
+
+            remark.setMinHeight(50);
+            page.layout();
+            assertThat(remark.getHeight()).isEqualTo(50);
+            assertThat(tab.localToScene(0, 0).getY()).isEqualTo(y);
+
+            panes.showKeys();
+            assertThat(tab.getScene()).isNull();
+            assertThat(remark.getScene()).isNotNull();
         });
     }
 

@@ -97,7 +97,10 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     private void offer(ValueState now) {
-        format.setText(texts.get("format." + now.format()));
+        // The menu selects the format of the stored text, which has no effect on a decoded view.
+        boolean isDecoded = now.display() == Display.OBJECT || now.display() == Display.PROTOBUF;
+        format.setText(texts.get("format." + (isDecoded ? Format.YAML : now.format())));
+        format.setDisable(isDecoded);
         format.getItems().setAll(formats(now));
         display.setText(texts.get("display." + now.display()));
         display.getItems().setAll(displays(now));

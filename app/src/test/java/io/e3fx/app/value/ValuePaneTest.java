@@ -152,6 +152,17 @@ class ValuePaneTest {
     }
 
     @Test
+    void aDecodedObjectIsLabelledYaml(FxRobot robot) {
+        robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
+        assertThat(text(robot, "#value-format")).isEqualTo("YAML");
+        assertThat(robot.lookup("#value-format").query().isDisabled()).isTrue();
+
+        show(robot, JSON, false);
+        assertThat(text(robot, "#value-format")).isEqualTo("JSON");
+        assertThat(robot.lookup("#value-format").query().isDisabled()).isFalse();
+    }
+
+    @Test
     void aSecretIsRevealedForOneKeyOnly(FxRobot robot) {
         robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
         robot.clickOn(".reveal-secret");

@@ -10,8 +10,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedBar;
 
-/** The parts of a database as a bar whose length is the quota, with a legend. */
+/** The parts of a database as a bar with a legend. The bar includes the remaining quota unless that would hide the parts. */
 final class SpacePane extends VBox {
+    private static final double MIN_VISIBLE_SHARE = 0.1;
+
     private static final class Segment extends SegmentedBar.Segment {
         final String id;
 
@@ -37,7 +39,12 @@ final class SpacePane extends VBox {
         }
         space.limitBytes().ifPresent(limit -> {
             long left = Math.max(0, limit - space.databaseBytes());
-            add(bar, legend, new Segment("left", left), texts.get("part.left", Sizes.text(left)));
+            String text = texts.get("part.left", Sizes.text(left));
+            if ((double) space.databaseBytes() / limit >= MIN_VISIBLE_SHARE) {
+                add(bar, legend, new Segment("left", left), text);
+            } else {
+                legend.getChildren().add(new Label(text));
+            }
         });
         getChildren().addAll(heading, bar, legend);
     }

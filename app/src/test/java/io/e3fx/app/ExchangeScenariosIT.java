@@ -143,6 +143,9 @@ class ExchangeScenariosIT {
         driver.click("#dialog-action");
         driver.await("only one differs", () -> driver.shows("1 only here, 2 identical."));
         assertThat(driver.shows("No changes")).isTrue();
+        assertThat(top("#differences-directory"))
+                .as("one row of fields leaves the height to the differences")
+                .isEqualTo(top("#compare-directory"));
         driver.click("#differences-all");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
@@ -177,6 +180,11 @@ class ExchangeScenariosIT {
         return task.state() instanceof Task.State.Finished(TaskReport report, var _)
                 ? report.failures().size()
                 : 0;
+    }
+
+    private double top(String query) {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup(query).query().localToScene(0, 0).getY());
     }
 
     private <T> void choose(String query, T item) {

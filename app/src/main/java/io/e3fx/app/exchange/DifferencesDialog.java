@@ -20,6 +20,9 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** Asks what keys here shall be compared with, shows the differences, and makes an end to those that are chosen. */
 final class DifferencesDialog extends RequestDialog {
@@ -68,10 +71,17 @@ final class DifferencesDialog extends RequestDialog {
         both.setId("differences-both");
         both.setText(texts.get("differences.both"));
         both.setSelected(scope == Scope.BOTH);
-        content().getChildren().addAll(side.fields());
+        HBox fields = new HBox(side.fields().toArray(Node[]::new));
+        fields.getStyleClass().add("differences-fields");
+        content().getChildren().add(fields);
         if (!side.isFixed()) {
-            content().getChildren().addAll(field(texts.get(side.name() + ".here"), directory), both);
+            fields.getChildren().add(field(texts.get(side.name() + ".here"), directory));
+            content().getChildren().add(both);
         }
+        fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
+        VBox.setVgrow(content(), Priority.ALWAYS);
+        VBox.setVgrow(view, Priority.ALWAYS);
+        VBox.setVgrow(comparison, Priority.ALWAYS);
         content().getChildren().addAll(view, leases);
         if (isReadOnly) {
             view.hideSelection();
@@ -82,8 +92,7 @@ final class DifferencesDialog extends RequestDialog {
         subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
         subscriptions.add(model.chosenCountProperty().subscribe(_ -> showAction()));
         subscriptions.add(comparison.managedProperty().subscribe(_ -> fit()));
-        content().getStyleClass().add("exchange");
-        widen();
+        addStyleClass("differences-dialog");
         onClosed(() -> {
             subscriptions.close();
             view.close();

@@ -86,7 +86,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 "kind", 110, row -> texts.get("differences." + row.difference().kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
-        table.getColumns().add(column("key", 300, row -> row.difference().key().toString()));
+        table.getColumns().add(column("key", 460, row -> row.difference().key().toString()));
         table.getColumns().add(column("here", 145, row -> here(row.difference())));
         table.getColumns()
                 .add(column("wanted", 145, row -> glance(row.difference().wanted())));

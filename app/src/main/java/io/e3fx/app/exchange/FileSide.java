@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
 /** A file, or a folder of files. */
@@ -29,9 +30,10 @@ final class FileSide implements ComparisonSide {
     @Override
     public List<Node> fields() {
         Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
-        Node field = RequestDialog.field(texts.get("import.file"), place);
+        VBox field = RequestDialog.field(texts.get("import.file"), place);
         place.typed().setAccessibleText(texts.get("import.file"));
-        return List.of(field, kinds);
+        field.getChildren().add(kinds);
+        return List.of(field);
     }
 
     @Override

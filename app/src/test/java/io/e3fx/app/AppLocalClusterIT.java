@@ -132,8 +132,11 @@ class AppLocalClusterIT {
         driver.await(
                 "it is back with its data",
                 START,
-                () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
-        assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting"))
+                () -> driver.shows("Live")
+                        && driver.count(".member-chip.leader") == 1
+                        && driver.count(".member-chip.follower") == 2);
+        // Two members are enough for a leader, and the third may still be replaying its log.
+        assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting?quorum=true"))
                 .contains("good evening");
 
         KnownCluster known = new ClusterHome(folder).cluster(ClusterHome.DEFAULT_CLUSTER);

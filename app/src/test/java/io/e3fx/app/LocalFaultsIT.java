@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -185,17 +186,26 @@ class LocalFaultsIT {
             driver.robot().interact(() -> driver.workspace().run(AppCommand.DUPLICATE));
             driver.click("#dialog-action");
             driver.await("the plan", () -> driver.isUsable("#plan-items"));
+            driver.robot().interact(this::killLeaderAfterATenth);
             driver.click("#dialog-action");
-            driver.open("overview");
-            driver.await("a tenth is done", () -> done() > MANY_KEYS / 10);
-            String leader = members(MemberView.Standing.LEADER).getFirst().name();
-            driver.click("#kill-" + leader);
+            driver.await("the leader is down", START, () -> driver.count(".member-chip.down") == 1);
             driver.await("it has ended", START, () -> task().state() instanceof Task.State.Finished);
             assertThat(((Task.State.Finished) task().state()).report().isAllDone())
                     .as("all done: %s", task().state())
                     .isTrue();
             assertThat(other.get("/many-copy").value().nodes()).hasSize(MANY_KEYS);
         }
+    }
+
+    /** Uses a listener, because the task may finish before a poll sees its progress or the mouse reaches a button. */
+    private void killLeaderAfterATenth() {
+        AtomicBoolean wasKilled = new AtomicBoolean();
+        driver.workspace().cluster().tasks().tasks().subscribe(() -> {
+            List<MemberView> leaders = members(MemberView.Standing.LEADER);
+            if (done() > MANY_KEYS / 10 && !leaders.isEmpty() && !wasKilled.getAndSet(true)) {
+                driver.workspace().members().kill(leaders.getFirst().name());
+            }
+        });
     }
 
     /** A connection to one member at an address that it does not advertise. */

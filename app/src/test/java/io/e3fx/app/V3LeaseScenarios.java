@@ -147,7 +147,8 @@ abstract class V3LeaseScenarios extends V3Window {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("other");
         driver.click("#save");
-        driver.await("saved", () -> get("/session/one").equals("other"));
+        driver.await(
+                "saved", () -> driver.isUsable("#edit") && get("/session/one").equals("other"));
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
         driver.await("undone", () -> get("/session/one").equals("held"));
         driver.open("leases");

@@ -64,7 +64,9 @@ class DetachedIT {
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
         assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
-        assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains("leader", " MiB");
+        assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains(" MiB");
+        // etcd2 may have been the leader.
+        ClusterFixture.await("a leader", PATIENCE, () -> run("ps").out().matches("(?s).* Up +leader .*"));
         assertThat(run("status").status()).isEqualTo(4);
         assertThat(run("kill", "etcd2").err())
                 .isEqualTo("e3fx: etcd2 is not running: start it with 'e3fx start etcd2'\n");

@@ -317,10 +317,10 @@ class Pictures {
         tool("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);
-        driver.await("it is told", () -> says("banner.changed.title"));
+        driver.await("it is told", () -> says("banner.changed.title.v3"));
         picture("changed-meanwhile");
         run(AppCommand.SAVE);
-        driver.await("it is told", () -> says("banner.conflict.title"));
+        driver.await("it is told", () -> says("banner.conflict.title.v3"));
         picture("conflict");
         fire("#merge");
         driver.await("the merge", () -> driver.isUsable("#merge-result"));
@@ -505,8 +505,8 @@ class Pictures {
 
     private void troubles() throws Exception {
         show(DATABASE);
-        driver.delete(url + "/v2/keys" + DATABASE);
-        driver.await("it is gone", () -> says("banner.gone.title"));
+        new V3Curl(url, List.of()).ask("kv/deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64(DATABASE)));
+        driver.await("it is gone", () -> says("editor.gone.title.DELETED"));
         picture("gone");
         driver.open("overview");
         driver.click("#kill-etcd2");

@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
 import io.e3fx.node.tls.TokenSigner;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Issues and checks JSON web tokens (RFC 7519) with etcd's claims. A token is always verified by the configured method, whatever
@@ -20,6 +24,7 @@ import java.util.Optional;
  * @param ttl the time after a login at which its token expires
  */
 public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
+    private static final JsonFactory FACTORY = new JsonFactory();
 
     /**
      * What a token states.
@@ -65,16 +70,35 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
         if (parts.length != 3) {
             return Optional.empty();
         }
-        try {
-            JsonObject json = JsonObject.parse(new String(Base64.getUrlDecoder().decode(parts[1]), UTF_8));
-            long seconds = now.getEpochSecond();
-            boolean isInTime = json.get("exp", Number.class).stream().allMatch(end -> seconds < end.longValue())
-                    && json.get("nbf", Number.class).stream().allMatch(start -> seconds >= start.longValue());
-            Claims claims = new Claims(json.require("username", String.class), json.require("revision", Long.class));
-            return isInTime && claims.authRevision() >= 0 ? Optional.of(claims) : Optional.empty();
-        } catch (IOException | IllegalArgumentException _) {
+        try (JsonParser json = FACTORY.createParser(
+                ObjectReadContext.empty(), Base64.getUrlDecoder().decode(parts[1]))) {
+            return json.nextToken() == JsonToken.START_OBJECT ? claims(json, now.getEpochSecond()) : Optional.empty();
+        } catch (JacksonException | IllegalArgumentException _) {
             return Optional.empty();
         }
+    }
+
+    /** Streams the claims, because a {@link JsonObject} would hide a null or repeated {@code exp}. */
+    private static Optional<Claims> claims(JsonParser json, long nowSeconds) {
+        Optional<String> user = Optional.empty();
+        long revision = -1;
+        boolean isInTime = true;
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+            String name = json.currentName();
+            JsonToken value = json.nextToken();
+            switch (name) {
+                case "username" ->
+                    user = value == JsonToken.VALUE_STRING ? Optional.of(json.getString()) : Optional.empty();
+                case "revision" -> revision = json.getLongValue();
+                case "exp" -> isInTime &= nowSeconds < json.getLongValue();
+                case "nbf" -> isInTime &= nowSeconds >= json.getLongValue();
+                default -> {}
+            }
+            json.skipChildren();
+        }
+        return isInTime && revision >= 0 && user.isPresent()
+                ? Optional.of(new Claims(user.get(), revision))
+                : Optional.empty();
     }
 
     private static String encoded(byte[] bytes) {

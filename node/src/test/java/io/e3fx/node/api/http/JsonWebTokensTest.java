@@ -44,6 +44,18 @@ class JsonWebTokensTest {
         assertThat(JsonWebTokens.unverified(token, NOW)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\"exp\":null", "\"nbf\":null", "\"exp\":99999999999999999999", "\"exp\":1,\"exp\":4000000000"})
+    void malformedTimeClaimIsInvalid(String claim) {
+        String claims = "\"username\":\"root\",\"revision\":7";
+
+        assertThat(JsonWebTokens.unverified("e30." + encoded("{" + claims + "}") + ".AA", NOW))
+                .isPresent();
+        assertThat(JsonWebTokens.unverified("e30." + encoded("{" + claims + "," + claim + "}") + ".AA", NOW))
+                .isEmpty();
+    }
+
     @Test
     void publicKeyOnlyVerifies() throws Exception {
         JsonWebTokens verifying = tokens("RS256", "rsa.pem", "");

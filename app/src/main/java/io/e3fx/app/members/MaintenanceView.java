@@ -157,6 +157,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
                             case LEADERLESS -> "role.leaderless";
                             case ISOLATED -> "role.isolated";
                             case DOWN -> "role.down";
+                            case UNREACHABLE -> "role.unreachable";
                             case UNSTARTED -> "role.unstarted";
                         });
     }

@@ -38,6 +38,7 @@ record MemberLook(Icon icon, String word, String styleClass) {
             case LEADERLESS -> new MemberLook(Icon.STALE, texts.get("role.leaderless"), "leaderless");
             case ISOLATED -> new MemberLook(Icon.STALE, texts.get("role.isolated"), "leaderless");
             case UNSTARTED -> new MemberLook(Icon.STARTING, texts.get("role.unstarted"), "starting");
+            case UNREACHABLE -> new MemberLook(Icon.STALE, texts.get("role.unreachable"), "starting");
             case DOWN ->
                 new MemberLook(
                         Icon.DOWN,

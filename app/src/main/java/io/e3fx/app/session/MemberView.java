@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  *
  * @param id hexadecimal
  * @param name its name; the ID while it has none
- * @param clientUrl where it was asked; absent when it never started
+ * @param clientUrl where it is known to be; present whenever it {@linkplain Standing#isUp is up}
  * @param standing its part in the cluster
  * @param raftTerm the term it is in
  * @param raftIndex what it has applied
@@ -102,8 +102,10 @@ public record MemberView(
         LEADERLESS,
         /** It answers, but is out of touch with the leader that others have: what it tells is old. */
         ISOLATED,
-        /** It does not answer. */
+        /** It does not respond, and nothing suggests that it is running. */
         DOWN,
+        /** It cannot be reached from this computer, but is running or may be. */
+        UNREACHABLE,
         /** It was added and never started. */
         UNSTARTED;
 

@@ -27,7 +27,7 @@ enum Role {
             case LEADERLESS -> NO_LEADER;
             case ISOLATED -> ISOLATED;
             case UNSTARTED -> UNSTARTED;
-            case DOWN -> card.process().map(Role::ofSilent).orElse(UNREACHABLE);
+            case DOWN, UNREACHABLE -> card.process().map(Role::ofSilent).orElse(UNREACHABLE);
         };
     }
 

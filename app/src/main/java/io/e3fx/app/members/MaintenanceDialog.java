@@ -84,6 +84,10 @@ final class MaintenanceDialog extends RequestDialog {
             }
             case DEFRAGMENT, DISARM -> {}
         }
+        String caveat = model.caveat(kind);
+        if (!caveat.isEmpty()) {
+            content().getChildren().add(sentence(caveat));
+        }
     }
 
     @Override

@@ -147,19 +147,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
 
     private String role(Told told) {
         boolean isLearner = told.status().filter(Maintenance.Status::isLearner).isPresent();
-        return texts.get(
-                isLearner
-                        ? "maintenance.learner"
-                        : switch (told.member().standing()) {
-                            case LEADER -> "role.leader";
-                            case FOLLOWER -> "role.follower";
-                            case UNTOLD -> "role.untold";
-                            case LEADERLESS -> "role.leaderless";
-                            case ISOLATED -> "role.isolated";
-                            case DOWN -> "role.down";
-                            case UNREACHABLE -> "role.unreachable";
-                            case UNSTARTED -> "role.unstarted";
-                        });
+        return isLearner ? texts.get("maintenance.learner") : model.role(told.member());
     }
 
     private void show(Overview overview) {

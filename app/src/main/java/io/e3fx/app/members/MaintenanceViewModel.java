@@ -7,8 +7,8 @@ import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Overview;
 import io.e3fx.app.session.ClusterMaintenance.Result;
-import io.e3fx.app.session.ClusterMaintenance.Told;
 import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.MaintenanceMembers;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
@@ -140,19 +140,57 @@ public final class MaintenanceViewModel implements AutoCloseable {
         }
         return switch (action) {
             case RECLAIM -> newestIndex() > 0 && !overview.get().isRefused();
-            case COMPACT, DEFRAGMENT, SNAPSHOT -> !overview.get().leaderLast().isEmpty();
-            case MOVE_LEADER -> overview.get().leader().isPresent() && !heirs().isEmpty();
+            case COMPACT, DEFRAGMENT ->
+                overview.get().hasStatus() && !members().ready().isEmpty();
+            case SNAPSHOT ->
+                overview.get().hasStatus() && !members().snapshotSources(false).isEmpty();
+            case MOVE_LEADER -> overview.get().hasStatus() && !heirs().isEmpty();
             case DISARM -> !overview.get().alarms().isEmpty();
         };
     }
 
     /** The members that could lead instead. */
     public List<MemberView> heirs() {
-        return overview.get().leaderLast().stream()
-                .filter(told -> !told.status().orElseThrow().isLearner())
-                .map(Told::member)
-                .filter(member -> !overview.get().leader().equals(Optional.of(member)))
-                .toList();
+        return members().leaderCandidates();
+    }
+
+    private MaintenanceMembers members() {
+        return new MaintenanceMembers(cluster.get());
+    }
+
+    /** Names the members that the action will skip, or says that a snapshot may be stale; empty if neither applies. */
+    String caveat(Action action) {
+        return switch (action) {
+            case RECLAIM, DEFRAGMENT, MOVE_LEADER -> skipped();
+            case SNAPSHOT -> members().ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped();
+            case COMPACT, DISARM -> "";
+        };
+    }
+
+    private String skipped() {
+        List<MemberView> skipped = members().skipped();
+        return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
+    }
+
+    private String withReasons(List<MemberView> members) {
+        return members.stream()
+                .map(member -> texts.get("maintenance.skipped.member", member.name(), role(member)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The member's role, or why it has none. */
+    String role(MemberView member) {
+        return texts.get(
+                switch (member.standing()) {
+                    case LEADER -> "role.leader";
+                    case FOLLOWER -> member.isLearner() ? "role.learner" : "role.follower";
+                    case UNTOLD -> member.isLearner() ? "role.learner" : "role.untold";
+                    case LEADERLESS -> "role.leaderless";
+                    case ISOLATED -> "role.isolated";
+                    case DOWN -> "role.down";
+                    case UNREACHABLE -> "role.unreachable";
+                    case UNSTARTED -> "role.unstarted";
+                });
     }
 
     /** The newest change: the history can be compacted up to there. */
@@ -183,31 +221,28 @@ public final class MaintenanceViewModel implements AutoCloseable {
                                 done.stream().map(this::sizes).collect(Collectors.joining(" "))));
     }
 
-    /** Defragments all members that answer. */
+    /** Defragments the voters that are connected to the leader. */
     public void defragment() {
         List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
-        Overview members = overview.get();
+        ClusterView members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 monitor -> maintenance.defragment(members, done, monitor),
                 () -> done.stream().map(this::sizes).collect(Collectors.joining("   ")));
     }
 
-    /** Saves the database in a file; the leader has enough to do, so another member gives it where there is one. */
+    /** Saves the database in a file. */
     public void snapshot(Path file) {
-        MemberView member = overview.get().leaderLast().getFirst().member();
-        start(
-                Action.SNAPSHOT,
-                monitor -> maintenance.snapshot(member, file, monitor),
-                () -> texts.get("maintenance.SNAPSHOT.done", file));
+        ClusterView members = cluster.get();
+        start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
     }
 
     /** Lets this member lead. */
     public void moveLeader(MemberView next) {
-        MemberView leader = overview.get().leader().orElseThrow();
+        ClusterView members = cluster.get();
         start(
                 Action.MOVE_LEADER,
-                _ -> maintenance.moveLeader(leader, next),
+                _ -> maintenance.moveLeader(members, next),
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
@@ -243,34 +278,52 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 progress.set(Optional.of(told.getLast()));
             }
         });
+        String skipped = action.hasSteps() ? skipped() : "";
         background.run(() -> work.apply(new Steps(action, steps)), result -> {
             progress.set(Optional.empty());
-            outcome.set(words(action, result, done));
+            outcome.set(words(action, result, done, skipped));
             look(() -> {});
         });
     }
 
-    private String words(Action action, Result result, Supplier<String> done) {
+    private String words(Action action, Result result, Supplier<String> done, String skipped) {
         return switch (result) {
-            case Result.Done _ -> done.get();
+            case Result.Done _ -> texts.join(done.get(), skipped);
+            case Result.Saved(Path file, String member, long revision, boolean isCurrent) ->
+                texts.join(
+                        texts.get(
+                                isCurrent ? "maintenance.SNAPSHOT.done" : "maintenance.SNAPSHOT.unconfirmed",
+                                file,
+                                member,
+                                Texts.number(revision)),
+                        skipped);
+            case Result.Outdated(String member, long revision, long clusterRevision) ->
+                texts.get(
+                        "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));
+            case Result.Corrupt(String member, String details) ->
+                texts.get("maintenance.SNAPSHOT.corrupt", member, details);
             case Result.Ended _ -> texts.get("maintenance.ended") + partly(action, done);
             case Result.Failed(Problem.NotEtcd(int status, String _))
             when status == NOT_IMPLEMENTED -> texts.get("maintenance.none");
             case Result.Failed(Problem problem) -> sentences.apply(problem) + partly(action, done);
             case Result.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
-            case Result.Unreachable(List<String> members) ->
-                texts.get("maintenance.RECLAIM.unreachable", String.join(", ", members));
+            case Result.Unreachable(List<MemberView> members) ->
+                texts.join(
+                        texts.get("maintenance.unavailable", withReasons(members)),
+                        action == Action.RECLAIM ? texts.get("maintenance.RECLAIM.unreachable") : "");
             case Result.OverQuota(String member, long bytes, long quotaBytes) ->
                 texts.join(
                         texts.get("maintenance.RECLAIM.overQuota", member, Sizes.text(bytes), Sizes.text(quotaBytes)),
-                        done.get());
+                        done.get(),
+                        skipped);
             case Result.Disarmed(boolean isQuotaKnown) ->
                 texts.join(
                         texts.get(
                                 isQuotaKnown
                                         ? "maintenance.RECLAIM.disarmed"
                                         : "maintenance.RECLAIM.disarmedUnchecked"),
-                        done.get());
+                        done.get(),
+                        skipped);
         };
     }
 

@@ -1,7 +1,5 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.MemberView.Standing;
-import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
@@ -9,15 +7,11 @@ import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.RefusedException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads and maintains the members' data. Each method returns when its work is done, which may take minutes. Thread-safe. */
 public final class ClusterMaintenance {
@@ -52,20 +46,9 @@ public final class ClusterMaintenance {
                     .toList();
         }
 
-        /** The leader. */
-        public Optional<MemberView> leader() {
-            return members.stream()
-                    .map(Told::member)
-                    .filter(member -> member.standing() == Standing.LEADER)
-                    .findFirst();
-        }
-
-        /** The members that answer, the leader last, because a member may stand still while it is worked on. */
-        public List<Told> leaderLast() {
-            return members.stream()
-                    .filter(told -> told.status().isPresent())
-                    .sorted(Comparator.comparing(told -> told.member().standing() == Standing.LEADER))
-                    .toList();
+        /** Whether any member has reported its status to this user. */
+        public boolean hasStatus() {
+            return members.stream().anyMatch(told -> told.status().isPresent());
         }
     }
 
@@ -99,8 +82,21 @@ public final class ClusterMaintenance {
         /** The file could not be written. */
         record NotWritten(String details) implements Result {}
 
-        /** Nothing was changed, because these members do not respond. */
-        record Unreachable(List<String> members) implements Result {}
+        /** Nothing was done, because these members are needed and not available. */
+        record Unreachable(List<MemberView> members) implements Result {}
+
+        /**
+         * A verified snapshot is in the file.
+         *
+         * @param isCurrent whether it is known to hold all writes that were acknowledged before the download
+         */
+        record Saved(Path file, String member, long revision, boolean isCurrent) implements Result {}
+
+        /** Nothing was saved, because the member's snapshot is older than the cluster's data. */
+        record Outdated(String member, long revision, long clusterRevision) implements Result {}
+
+        /** Nothing was saved, because the member's snapshot failed verification. */
+        record Corrupt(String member, String details) implements Result {}
 
         /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
         record OverQuota(String member, long bytes, long quotaBytes) implements Result {}
@@ -187,26 +183,34 @@ public final class ClusterMaintenance {
     }
 
     /** Makes another member leader. */
-    public Result moveLeader(MemberView leader, MemberView next) {
+    public Result moveLeader(ClusterView cluster, MemberView next) {
+        MaintenanceMembers members = new MaintenanceMembers(cluster);
+        if (members.leaderCandidates().stream().noneMatch(member -> member.id().equals(next.id()))) {
+            return new Result.Unreachable(members.skipped());
+        }
         return run(() -> {
-            maintenance.moveLeader(endpoint(leader), next.id());
+            maintenance.moveLeader(endpoint(cluster.leader().orElseThrow()), next.id());
             return new Result.Done();
         });
     }
 
     /**
-     * Defragments one member after the other, the leader last. The first failure ends it.
+     * Defragments the {@linkplain MaintenanceMembers#ready ready} members one at a time. The first failure ends it.
      *
      * @param done gets the result of each member
      */
-    public Result defragment(Overview overview, List<Defragmented> done, Monitor monitor) {
-        List<Told> members = overview.leaderLast();
+    public Result defragment(ClusterView cluster, List<Defragmented> done, Monitor monitor) {
+        MaintenanceMembers choice = new MaintenanceMembers(cluster);
+        List<MemberView> members = choice.ready();
+        if (members.isEmpty()) {
+            return new Result.Unreachable(choice.skipped());
+        }
         return run(() -> {
             for (int i = 0; i < members.size(); i++) {
                 if (monitor.isEnded()) {
                     return new Result.Ended();
                 }
-                MemberView member = members.get(i).member();
+                MemberView member = members.get(i);
                 monitor.at(member.name(), (double) i / members.size());
                 done.add(SpaceReclaim.defragment(maintenance, member));
             }
@@ -224,27 +228,10 @@ public final class ClusterMaintenance {
         return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));
     }
 
-    /** Saves a member's database in a file, which is there only when it is whole. One of that name is replaced. */
-    public Result snapshot(MemberView member, Path file, Monitor monitor) {
-        return run(() -> {
-            try (AtomicFile target = AtomicFile.open(file.toAbsolutePath())) {
-                OutputStream out = target.out();
-                AtomicLong written = new AtomicLong();
-                maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
-                    out.write(bytes);
-                    long size = written.addAndGet(bytes.length);
-                    monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
-                    return !monitor.isEnded();
-                });
-                if (monitor.isEnded()) {
-                    return new Result.Ended();
-                }
-                target.commit();
-                return new Result.Done();
-            } catch (ClosedByInterruptException _) {
-                return new Result.Ended();
-            }
-        });
+    /** Saves the cluster's database. An existing file is replaced only by a complete and verified snapshot. */
+    public Result snapshot(ClusterView cluster, Path file, Monitor monitor) {
+        return run(() ->
+                new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
     }
 
     private static Result run(Work work) {

@@ -5,13 +5,11 @@ import static io.e3fx.app.session.ClusterMaintenance.endpoint;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.ClusterMaintenance.Quotas;
-import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.RefusedException;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,29 +20,25 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
 
     ClusterMaintenance.Result run(ClusterView cluster, long revision, List<Defragmented> done)
             throws EtcdException, InterruptedException {
-        List<MemberView> members = cluster.members().stream()
-                .filter(member -> member.standing() != Standing.UNSTARTED)
-                .sorted(Comparator.comparing(member -> member.standing() == Standing.LEADER))
-                .toList();
-        // Defragmenting blocks a member, which may cost the quorum while another one is missing.
-        List<String> missing = members.stream()
-                .filter(member -> !member.standing().isInTouch())
-                .map(MemberView::name)
-                .toList();
+        MaintenanceMembers members = new MaintenanceMembers(cluster);
+        // Defragmenting blocks a member, which may cost the quorum while another voter is missing.
+        List<MemberView> missing = members.missingVoters();
         if (!missing.isEmpty()) {
             return new ClusterMaintenance.Result.Unreachable(missing);
         }
         // Compaction is irreversible, and useless to a user who may not defragment.
         maintenance.requireRoot();
-        // A learner rejects both requests.
-        List<MemberView> voters =
-                members.stream().filter(member -> !member.isLearner()).toList();
+        List<MemberView> voters = members.ready();
         for (int i = 0; i < voters.size() && !monitor.isEnded(); i++) {
             monitor.at(voters.get(i).name(), (double) i / voters.size());
             compact(voters.get(i), revision);
             done.add(defragment(maintenance, voters.get(i)));
         }
-        return monitor.isEnded() ? new ClusterMaintenance.Result.Ended() : disarm(members);
+        return monitor.isEnded()
+                ? new ClusterMaintenance.Result.Ended()
+                : disarm(cluster.members().stream()
+                        .filter(member -> member.standing().isInTouch())
+                        .toList());
     }
 
     static Defragmented defragment(Maintenance maintenance, MemberView member)

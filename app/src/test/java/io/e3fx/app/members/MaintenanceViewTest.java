@@ -14,9 +14,11 @@ import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.Maintenance.Alarm;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.application.Platform;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Scene;
@@ -25,6 +27,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
@@ -90,9 +93,28 @@ class MaintenanceViewTest {
                 .isTrue();
     }
 
+    @Test
+    void snapshotResultNamesMemberRevisionAndSkippedMembers(FxRobot robot, @TempDir Path folder) {
+        show(robot);
+        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        assertThat(shows(
+                        robot,
+                        "Revision 22 from etcd2, checksum verified. Skipped: etcd3 (Learner), etcd4 (Isolated)."))
+                .isTrue();
+
+        members.revision = OptionalLong.empty();
+        robot.interact(() -> model.snapshot(folder.resolve("a.db")));
+        assertThat(shows(robot, "may lack later writes")).isTrue();
+    }
+
     private void show(FxRobot robot) {
-        ClusterView cluster =
-                new ClusterView(List.of(member(1, Standing.LEADER), member(2, Standing.FOLLOWER)), Optional.empty());
+        ClusterView cluster = new ClusterView(
+                List.of(
+                        member(1, Standing.LEADER),
+                        member(2, Standing.FOLLOWER),
+                        FakeMaintenance.learner(3, Standing.FOLLOWER),
+                        member(4, Standing.ISOLATED)),
+                Optional.empty());
         Texts texts = Texts.load();
         robot.interact(() -> {
             model = new MaintenanceViewModel(

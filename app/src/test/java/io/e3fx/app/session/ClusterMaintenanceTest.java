@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import static io.e3fx.app.session.FakeMaintenance.learner;
 import static io.e3fx.app.session.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,9 +12,11 @@ import io.e3fx.launcher.client.Maintenance.Alarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +53,7 @@ class ClusterMaintenanceTest {
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
 
         assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9)))
-                .isEqualTo(new Result.OverQuota("etcd3", 500_000, 500_000));
+                .isEqualTo(new Result.OverQuota("etcd1", 500_000, 500_000));
         members.quotaBytes = OptionalLong.empty();
         assertThat(maintenance.reclaim(connected, 7, done, endedAfter(1))).isEqualTo(new Result.Ended());
         assertThat(members.alarms).hasSize(1);
@@ -61,7 +64,7 @@ class ClusterMaintenanceTest {
     @Test
     void reclaimDiscardsNoHistoryIfItCannotFinish() {
         assertThat(maintenance.reclaim(cluster, 7, done, endedAfter(9)))
-                .isEqualTo(new Result.Unreachable(List.of("etcd2")));
+                .isEqualTo(new Result.Unreachable(List.of(member(2, Standing.DOWN))));
         members.refuses = true;
         assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isInstanceOf(Result.Failed.class);
 
@@ -70,16 +73,14 @@ class ClusterMaintenanceTest {
 
     @Test
     void theLeaderIsDefragmentedLastAndWhoIsDownNotAtAll() {
-        assertThat(maintenance.defragment(maintenance.look(cluster), done, endedAfter(9)))
-                .isEqualTo(new Result.Done());
+        assertThat(maintenance.defragment(cluster, done, endedAfter(9))).isEqualTo(new Result.Done());
         assertThat(members.done).containsExactly("defragment 3", "defragment 4", "defragment 1");
         assertThat(done).contains(new Defragmented("etcd3", 20_000_000, 500_000));
     }
 
     @Test
     void defragmentingEndsBetweenMembers() {
-        assertThat(maintenance.defragment(maintenance.look(cluster), done, endedAfter(1)))
-                .isEqualTo(new Result.Ended());
+        assertThat(maintenance.defragment(cluster, done, endedAfter(1))).isEqualTo(new Result.Ended());
         assertThat(members.done).containsExactly("defragment 3");
     }
 
@@ -93,21 +94,85 @@ class ClusterMaintenanceTest {
     }
 
     @Test
-    void aSnapshotIsThereAsAWholeOrNotAtAll(@TempDir Path folder) throws Exception {
+    void everyOperationSkipsLearnersAndMembersWithoutALeader(@TempDir Path folder) {
+        ClusterView awkward = view(
+                member(1, Standing.ISOLATED),
+                learner(2, Standing.FOLLOWER),
+                member(3, Standing.UNREACHABLE),
+                member(4, Standing.LEADER),
+                member(5, Standing.FOLLOWER));
+
+        assertThat(maintenance.defragment(awkward, done, endedAfter(9))).isEqualTo(new Result.Done());
+        assertThat(maintenance.snapshot(awkward, folder.resolve("a.db"), endedAfter(9)))
+                .isInstanceOf(Result.Saved.class);
+        awkward.members().forEach(next -> maintenance.moveLeader(awkward, next));
+
+        assertThat(members.done).containsExactly("defragment 5", "defragment 4", "snapshot 5", "lead 4 > 5");
+    }
+
+    @Test
+    void reclaimDoesNotWaitForALearner() {
+        assertThat(maintenance.reclaim(
+                        view(member(1, Standing.LEADER), learner(2, Standing.DOWN)), 7, done, endedAfter(9)))
+                .isEqualTo(new Result.Done());
+        assertThat(members.done).containsExactly("compact 7 at 1", "defragment 1");
+    }
+
+    @Test
+    void snapshotComesFromAVoterThatHasReachedTheClusterRevision(@TempDir Path folder) {
+        Path file = folder.resolve("a.db");
+        members.partitioned = Set.of(3);
+        members.revisions.put(4, 21L);
+
+        assertThat(maintenance.snapshot(cluster, file, endedAfter(9)))
+                .isEqualTo(new Result.Saved(file, "etcd1", 22, true));
+        assertThat(members.done).containsExactly("snapshot 4", "snapshot 1");
+    }
+
+    @Test
+    void snapshotWithoutQuorumComesFromTheNewestVoterAndIsMarked(@TempDir Path folder) {
+        Path file = folder.resolve("a.db");
+        members.revision = OptionalLong.empty();
+        members.revisions.put(2, 19L);
+        ClusterView leaderless =
+                view(member(1, Standing.LEADERLESS, 17, false), member(2, Standing.LEADERLESS, 19, false));
+
+        assertThat(maintenance.snapshot(leaderless, file, endedAfter(9)))
+                .isEqualTo(new Result.Saved(file, "etcd2", 19, false));
+    }
+
+    @Test
+    void onlyAVerifiedSnapshotReplacesTheFile(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("a.db"), "before");
-        MemberView member = member(3, Standing.FOLLOWER);
-        assertThat(maintenance.snapshot(member, file, endedAfter(1))).isEqualTo(new Result.Ended());
+        assertThat(maintenance.snapshot(connected, file, endedAfter(1))).isEqualTo(new Result.Ended());
+        members.revision = OptionalLong.of(23);
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
+                .isEqualTo(new Result.Outdated("etcd1", 22, 23));
+        members.revision = OptionalLong.of(22);
+        members.transfer = bytes -> Arrays.copyOf(bytes, bytes.length - 32);
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Corrupt.class);
+        members.transfer = bytes -> {
+            bytes[bytes.length - 1]++;
+            return bytes;
+        };
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Corrupt.class);
         members.refuses = true;
-        assertThat(maintenance.snapshot(member, file, endedAfter(9))).isInstanceOf(Result.Failed.class);
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Failed.class);
         assertThat(file).hasContent("before");
+
         members.refuses = false;
-        assertThat(maintenance.snapshot(member, file, endedAfter(9))).isEqualTo(new Result.Done());
-        assertThat(file).hasBinaryContent(new byte[] {1, 2, 3, 4});
+        members.transfer = bytes -> bytes;
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
+                .isEqualTo(new Result.Saved(file, "etcd3", 22, true));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactly(file);
         }
-        assertThat(maintenance.snapshot(member, folder.resolve("no/a.db"), endedAfter(9)))
+        assertThat(maintenance.snapshot(connected, folder.resolve("no/a.db"), endedAfter(9)))
                 .isInstanceOf(Result.NotWritten.class);
+    }
+
+    private static ClusterView view(MemberView... members) {
+        return new ClusterView(List.of(members), Optional.empty());
     }
 
     /** Somebody ends the work after so many steps. */

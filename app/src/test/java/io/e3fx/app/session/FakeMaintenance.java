@@ -1,18 +1,27 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.UnavailableException;
+import io.e3fx.snapshot.SnapshotInfo;
+import io.e3fx.snapshot.SnapshotStream;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Members that note what they are told to do. Each is at a port of its own: etcd1 at 1. */
 public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Quotas {
@@ -29,8 +38,29 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** Whether the user may do nothing. */
     public boolean refuses;
 
+    /** The cluster's revision; absent without quorum. */
+    public OptionalLong revision = OptionalLong.of(22);
+
+    /** The revisions of the members' databases by port; 22 for the others. */
+    public final Map<Integer, Long> revisions = new HashMap<>();
+
+    /** The ports of the members that serve no linearizable read. */
+    public Set<Integer> partitioned = Set.of();
+
+    /** Changes a snapshot on its way. */
+    public UnaryOperator<byte[]> transfer = bytes -> bytes;
+
+    /** The learner of this number. */
+    public static MemberView learner(int number, MemberView.Standing standing) {
+        return member(number, standing, 10, true);
+    }
+
     /** The member of this number. */
     public static MemberView member(int number, MemberView.Standing standing) {
+        return member(number, standing, 10, false);
+    }
+
+    static MemberView member(int number, MemberView.Standing standing, long revision, boolean isLearner) {
         return new MemberView(
                 Integer.toHexString(number),
                 "etcd" + number,
@@ -38,8 +68,10 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
                 standing,
                 OptionalLong.of(2),
                 OptionalLong.of(10),
-                OptionalLong.of(10),
+                OptionalLong.of(revision),
                 Optional.empty(),
+                Optional.empty(),
+                isLearner,
                 Optional.empty());
     }
 
@@ -48,6 +80,20 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
         check();
         long bytes = done.contains("defragment " + member.port()) ? 500_000 : 20_000_000;
         return new Status("3.5.30", bytes, 400_000, OptionalLong.empty(), false, alarms);
+    }
+
+    @Override
+    public OptionalLong revision() throws EtcdException {
+        check();
+        return revision;
+    }
+
+    @Override
+    public void catchUp(Endpoint member) throws EtcdException {
+        if (partitioned.contains(member.port())) {
+            IOException timeout = new IOException("request timed out");
+            throw new UnavailableException(List.of(Attempt.of(member, timeout)), timeout);
+        }
     }
 
     @Override
@@ -98,8 +144,14 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     @Override
     public void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException {
         check();
-        if (parts.take(new byte[] {1, 2}, 2)) {
-            parts.take(new byte[] {3, 4}, 0);
+        done.add("snapshot " + member.port());
+        long stored = revisions.getOrDefault(member.port(), 22L);
+        var auth = new SnapshotInfo.Auth(false, 1, List.of(), List.of());
+        byte[] bytes = transfer.apply(
+                new SnapshotStream(new SnapshotInfo(stored, stored, List.of(), auth, 1, 1, "3.5.0"), List.of())
+                        .readAllBytes());
+        if (parts.take(Arrays.copyOf(bytes, 2), bytes.length - 2)) {
+            parts.take(Arrays.copyOfRange(bytes, 2, bytes.length), 0);
         }
     }
 

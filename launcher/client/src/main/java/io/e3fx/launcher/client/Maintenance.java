@@ -60,6 +60,12 @@ public interface Maintenance {
     /** Asks a member. */
     Status status(Endpoint member) throws EtcdException, InterruptedException;
 
+    /** The cluster's revision, by a linearizable read; absent if no quorum responds. */
+    OptionalLong revision() throws EtcdException, InterruptedException;
+
+    /** Returns when the member has applied all acknowledged writes. Fails for a member that is partitioned from the leader. */
+    void catchUp(Endpoint member) throws EtcdException, InterruptedException;
+
     /**
      * Forgets earlier versions of keys before this index, and deleted keys. The version of each key at that index stays.
      *

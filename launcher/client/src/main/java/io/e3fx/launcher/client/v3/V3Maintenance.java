@@ -62,6 +62,20 @@ final class V3Maintenance implements Maintenance {
     }
 
     @Override
+    public OptionalLong revision() throws EtcdException, InterruptedException {
+        try {
+            return OptionalLong.of(calls.currentRevision());
+        } catch (UnavailableException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public void catchUp(Endpoint member) throws EtcdException, InterruptedException {
+        var _ = calls.via(member).currentRevision();
+    }
+
+    @Override
     public void compact(long index) throws EtcdException, InterruptedException {
         calls.ask(
                 V3Method.COMPACT,

@@ -70,7 +70,7 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     /** Drops all connections and takes no new one. */
-    void cut() {
+    public void cut() {
         isCut = true;
         open.forEach(CuttableProxy::closeQuietly);
     }

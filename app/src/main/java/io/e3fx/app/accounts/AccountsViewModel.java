@@ -5,6 +5,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterAccounts;
+import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.AccountChange;
@@ -116,7 +117,7 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     private void read(Duration pause) {
-        reading.run(pause, cluster::read, this::show);
+        reading.run(pause, () -> Polling.read(cluster::read), this::show);
     }
 
     private void show(Result<Accounts> result) {

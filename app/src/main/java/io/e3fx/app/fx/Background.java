@@ -40,6 +40,27 @@ public final class Background {
     }
 
     /**
+     * The same for one round of a poll.
+     *
+     * @param ended runs on the FX thread before {@code done}, and also after an exception, so that the next round can start
+     */
+    public <T> void poll(Supplier<T> work, Runnable ended, Consumer<? super T> done) {
+        executor.execute(() -> {
+            T result;
+            try {
+                result = work.get();
+            } catch (RuntimeException defect) {
+                mailbox.post(ended);
+                throw defect;
+            }
+            mailbox.post(() -> {
+                ended.run();
+                done.accept(result);
+            });
+        });
+    }
+
+    /**
      * The same for work that can be given up. A failure of it, unless it was given up, goes to the thread's handler.
      *
      * @return gives it up: the work is interrupted, and its result is not handed over

@@ -6,6 +6,7 @@ import io.e3fx.app.health.KeyComparison.Column;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberReads;
 import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Bytes;
@@ -85,7 +86,7 @@ final class CompareViewModel {
 
     private Result<MemberReads.Replica> read(MemberView member, Key wanted) throws InterruptedException {
         return member.standing().isUp()
-                ? reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted)
+                ? Polling.read(() -> reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted))
                 : new Result.Failed<>(new Problem.Unreachable(member.name()));
     }
 }

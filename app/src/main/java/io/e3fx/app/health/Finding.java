@@ -1,5 +1,6 @@
 package io.e3fx.app.health;
 
+import io.e3fx.app.session.MemberRoute;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +14,9 @@ sealed interface Finding {
         CRITICAL,
         WARNING,
         /** Not a problem, but nothing is known. */
-        UNCHECKED
+        UNCHECKED,
+        /** Neither a problem nor a gap. */
+        INFO
     }
 
     default Severity severity() {
@@ -40,8 +43,30 @@ sealed interface Finding {
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
             implements Finding {}
 
-    /** These members do not respond to this computer; they may respond to their peers. */
-    record Unreachable(List<String> members) implements Finding {}
+    /** These members do not respond, and nothing suggests that they are running. */
+    record Down(List<String> members) implements Finding {}
+
+    /**
+     * These members cannot be reached from this computer, all for one reason.
+     *
+     * @param advertised their client URLs
+     * @param areRunning whether their peers report all of them as connected
+     */
+    record Unreachable(List<String> members, MemberRoute.Kind route, List<String> advertised, boolean areRunning)
+            implements Finding {
+        @Override
+        public Severity severity() {
+            return areRunning ? Severity.UNCHECKED : Severity.WARNING;
+        }
+    }
+
+    /** These members are reached only at the entered addresses, and not at the URLs that they advertise. */
+    record EnteredOnly(List<String> members, List<String> entered, List<String> advertised) implements Finding {
+        @Override
+        public Severity severity() {
+            return Severity.INFO;
+        }
+    }
 
     /** These members were added and have never started. */
     record Unstarted(List<String> members) implements Finding {}

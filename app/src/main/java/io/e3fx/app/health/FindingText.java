@@ -32,7 +32,15 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                         Sizes.text(full.bytes()),
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
-            case Finding.Unreachable(var members) -> words.of("unreachable", list(members));
+            case Finding.Down(var members) -> words.of("down", list(members));
+            case Finding.Unreachable(var members, var route, var advertised, boolean areRunning) ->
+                words.of(
+                        "unreachable." + route,
+                        list(members),
+                        list(advertised),
+                        texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));
+            case Finding.EnteredOnly(var members, var entered, var advertised) ->
+                words.of("enteredOnly", list(members), list(entered), list(advertised));
             case Finding.Unstarted(var members) -> words.of("unstarted", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));
             case Finding.Lagging(String member, long entries) -> words.of("lagging", member, entries);

@@ -35,7 +35,7 @@ final class FindingsView extends VBox {
         Banner.Tone tone = switch (finding.severity()) {
             case CRITICAL -> Banner.Tone.DANGER;
             case WARNING -> Banner.Tone.WARNING;
-            case UNCHECKED -> Banner.Tone.INFO;
+            case UNCHECKED, INFO -> Banner.Tone.INFO;
         };
         row.banner().say(tone, finding.title(), finding.remedy(), row.buttons().toArray(Node[]::new));
         return row.banner();

@@ -4,10 +4,12 @@ import io.e3fx.app.health.Finding.Check;
 import io.e3fx.app.health.Finding.Severity;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberFacts;
+import io.e3fx.app.session.MemberRoute;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.session.Validity;
 import io.e3fx.launcher.client.Maintenance.Alarm;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -114,10 +116,44 @@ record Observations(
 
     private Stream<Finding> members() {
         return Stream.of(
-                        about(names(member -> member.standing() == Standing.DOWN), Finding.Unreachable::new),
+                        about(names(member -> member.standing() == Standing.DOWN), Finding.Down::new),
+                        Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
+                        enteredOnly(),
                         about(names(member -> member.standing() == Standing.ISOLATED), Finding.Isolated::new),
                         about(names(member -> member.standing() == Standing.UNSTARTED), Finding.Unstarted::new))
                 .flatMap(Function.identity());
+    }
+
+    private Stream<Finding> unreachable(MemberRoute.Kind route) {
+        Predicate<MemberView> applies = member ->
+                member.standing() == Standing.UNREACHABLE && member.route().kind() == route;
+        boolean areRunning = names(
+                        applies.and(member -> !member.route().report().isRunning()))
+                .isEmpty();
+        return about(
+                names(applies), members -> new Finding.Unreachable(members, route, advertised(applies), areRunning));
+    }
+
+    private Stream<Finding> enteredOnly() {
+        Predicate<MemberView> applies =
+                member -> member.standing().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
+        return about(
+                names(applies),
+                members -> new Finding.EnteredOnly(
+                        members, urls(applies, member -> member.clientUrl().stream()), advertised(applies)));
+    }
+
+    private List<String> advertised(Predicate<MemberView> condition) {
+        return urls(condition, member -> member.route().advertised().stream());
+    }
+
+    private List<String> urls(Predicate<MemberView> condition, Function<MemberView, Stream<URI>> urls) {
+        return cluster.members().stream()
+                .filter(condition)
+                .flatMap(urls)
+                .map(URI::toString)
+                .distinct()
+                .toList();
     }
 
     private Stream<Finding> lag() {

@@ -49,7 +49,10 @@ final class OverviewView extends BorderPane {
         });
     }
 
-    private void summarize(List<FindingText> findings) {
+    private void summarize(List<FindingText> all) {
+        List<FindingText> findings = all.stream()
+                .filter(finding -> finding.severity() != Finding.Severity.INFO)
+                .toList();
         String text = findings.isEmpty() ? "health.healthy" : "health.noProblems";
         verdict.setText(texts.get(text));
         explanation.setText(texts.get(text + ".sentence"));

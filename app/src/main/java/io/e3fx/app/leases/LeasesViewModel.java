@@ -3,6 +3,7 @@ package io.e3fx.app.leases;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Lease;
@@ -171,7 +172,7 @@ public final class LeasesViewModel implements AutoCloseable {
     private void read() {
         next = Instant.MAX;
         Instant began = clock.instant();
-        reading.run(leases::list, result -> show(result, began));
+        reading.run(() -> Polling.read(leases::list), result -> show(result, began));
     }
 
     private void show(Result<ClusterLeases.Listed> result, Instant began) {

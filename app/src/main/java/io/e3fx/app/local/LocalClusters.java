@@ -113,8 +113,7 @@ public final class LocalClusters implements AutoCloseable {
     public void look() {
         if (!isLooking && !isClosed) {
             isLooking = true;
-            background.run(() -> all(home), found -> {
-                isLooking = false;
+            background.poll(() -> all(home), () -> isLooking = false, found -> {
                 if (!found.equals(known.get())) {
                     known.set(found);
                     usual().lookForAddresses();

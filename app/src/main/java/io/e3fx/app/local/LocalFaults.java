@@ -47,10 +47,7 @@ final class LocalFaults {
         if (!isReading && now.isAfter(nextRead)) {
             isReading = true;
             nextRead = now.plus(MAX_AGE);
-            background.run(read, found -> {
-                isReading = false;
-                faults = found;
-            });
+            background.poll(read, () -> isReading = false, found -> faults = found);
         }
         return faults.stream().filter(fault -> fault.endsAt().isAfter(now)).toList();
     }

@@ -211,7 +211,7 @@ public final class LocalViewModel implements AutoCloseable {
         }
         if (!isLooking) {
             isLooking = true;
-            background.run(control::standsStill, this::seen);
+            background.poll(control::standsStill, () -> isLooking = false, nothingRuns -> standsStill = nothingRuns);
         }
         return standsStill;
     }
@@ -221,11 +221,6 @@ public final class LocalViewModel implements AutoCloseable {
     public void close() {
         isClosed = true;
         experiments.cancel();
-    }
-
-    private void seen(boolean nothingRuns) {
-        isLooking = false;
-        standsStill = nothingRuns;
     }
 
     /** What the process of that member does; absent if it is none of this cluster. */

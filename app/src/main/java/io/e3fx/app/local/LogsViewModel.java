@@ -133,7 +133,7 @@ public final class LogsViewModel implements AutoCloseable {
     private static List<String> lines(Reading reading) {
         try {
             return reading.read();
-        } catch (IOException failure) {
+        } catch (IOException | RuntimeException failure) {
             return List.of(failure.toString());
         }
     }

@@ -38,15 +38,19 @@ record MemberLook(Icon icon, String word, String styleClass) {
             case LEADERLESS -> new MemberLook(Icon.STALE, texts.get("role.leaderless"), "leaderless");
             case ISOLATED -> new MemberLook(Icon.STALE, texts.get("role.isolated"), "leaderless");
             case UNSTARTED -> new MemberLook(Icon.STARTING, texts.get("role.unstarted"), "starting");
-            case UNREACHABLE -> new MemberLook(Icon.STALE, texts.get("role.unreachable"), "starting");
-            case DOWN ->
-                new MemberLook(
-                        Icon.DOWN,
-                        card.isProcess(ProcessState.RUNNING)
-                                ? texts.get("role.silent")
-                                : downWord(card.member(), texts, now),
-                        "down");
+            case UNREACHABLE ->
+                card.process().isPresent()
+                        ? down(card, texts, now)
+                        : new MemberLook(Icon.STALE, texts.get("role.unreachable"), "starting");
+            case DOWN -> down(card, texts, now);
         };
+    }
+
+    private static MemberLook down(MembersViewModel.Card card, Texts texts, Instant now) {
+        return new MemberLook(
+                Icon.DOWN,
+                card.isProcess(ProcessState.RUNNING) ? texts.get("role.silent") : downWord(card.member(), texts, now),
+                "down");
     }
 
     private static String downWord(MemberView member, Texts texts, Instant now) {

@@ -97,8 +97,10 @@ public final class MembersView extends HBox implements AutoCloseable {
     private void showFacts(ClusterView cluster, boolean isCompact) {
         boolean isKnown = !cluster.members().isEmpty();
         leader.setText(leader(cluster));
-        quorum.setText(
-                texts.get("members.quorum", cluster.upCount(), cluster.members().size()));
+        quorum.setText(texts.get(
+                cluster.hasUnreachable() ? "members.reachable" : "members.quorum",
+                cluster.upCount(),
+                cluster.members().size()));
         Nodes.show(quorum, isKnown);
         Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
         show(term, "members.term", cluster.raftTerm());
@@ -112,13 +114,19 @@ public final class MembersView extends HBox implements AutoCloseable {
     }
 
     private String leader(ClusterView cluster) {
-        Optional<MemberView> leader = cluster.leader();
+        Optional<MemberView> leader = cluster.reportedLeader();
         if (leader.isPresent()) {
             return texts.get("members.leader", leader.get().name());
         }
         if (cluster.members().isEmpty()) {
+            if (cluster.problem().filter(Problem.NotEtcd.class::isInstance).isPresent()) {
+                return texts.get("members.failed");
+            }
             return texts.get(
                     cluster.problem().filter(Problem::needsLogin).isPresent() ? "members.login" : "members.asking");
+        }
+        if (cluster.upCount() == 0 && cluster.hasUnreachable()) {
+            return texts.get("members.leaderUnknown");
         }
         boolean isUntold =
                 cluster.members().stream().anyMatch(member -> member.standing() == MemberView.Standing.UNTOLD);

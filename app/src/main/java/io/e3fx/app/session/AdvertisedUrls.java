@@ -2,65 +2,42 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Member;
-import java.net.URI;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether members answer from here at the client URLs that they advertise. Waits; interruption ends it. */
+/** Suggests address mappings for the members that a {@link MemberLocator} does not find. Blocks; interruption ends it. */
 final class AdvertisedUrls {
 
-    private final ClusterAccess access;
-    private final Endpoint endpoint;
-    private final ClusterClient client;
+    private final Endpoint entered;
+    private final MemberLocator locator;
 
     AdvertisedUrls(ClusterAccess access, ClusterClient client) {
-        this.access = access;
-        this.endpoint = access.endpoints().getFirst();
-        this.client = client;
+        this.entered = access.endpoints().getFirst();
+        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, InstantSource.system()));
     }
 
     /**
-     * The members that do not. Asks all at the same time, because each that is out of reach takes the whole limit.
+     * The members that do not respond, and advertise a URL that can be mapped.
      *
-     * @param answering the ID of the member that answers at the address that was given
+     * @param answering the ID of the member that has just responded at the entered address
      */
     List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String answering) throws InterruptedException {
-        List<Member> started = members.stream()
-                .filter(member -> !member.clientUrls().isEmpty())
-                .toList();
-        return FanOut.poll(started, member -> elsewhere(member, answering)).stream()
-                .flatMap(Optional::stream)
+        return locator.locate(members).locations().stream()
+                .filter(location -> location.response().isEmpty())
+                .map(MemberLocator.Location::member)
+                .filter(member -> !member.id().equals(answering))
+                .flatMap(member -> suggestion(member).stream())
                 .toList();
     }
 
-    private Optional<ConnectionFinding.Elsewhere> elsewhere(Member member, String answering)
-            throws InterruptedException {
-        URI advertised = member.clientUrls().getFirst();
-        for (URI url : member.clientUrls()) {
-            try {
-                Endpoint reachable = access.addresses().reachable(url, endpoint);
-                if (access.mayAsk(reachable)) {
-                    // A learner serves Status, but not MemberList.
-                    client.via(reachable).stats();
-                    return Optional.empty();
-                }
-            } catch (EtcdException | IllegalArgumentException _) {
-                // The member may answer at its next URL.
-            }
-        }
-        Endpoint said;
-        try {
-            said = new Endpoint(advertised);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
-        Endpoint suggested = member.id().equals(answering)
-                ? endpoint
-                : Endpoint.parse(endpoint.uri().getScheme() + "://" + endpoint.host() + ":" + said.port());
-        return Optional.of(
-                new ConnectionFinding.Elsewhere(member.isUnstarted() ? member.id() : member.name(), said, suggested));
+    private Optional<ConnectionFinding.Elsewhere> suggestion(Member member) {
+        return MemberLocator.advertised(member).stream()
+                .findFirst()
+                .map(url -> new ConnectionFinding.Elsewhere(
+                        member.isUnstarted() ? member.id() : member.name(),
+                        url,
+                        Endpoint.parse(entered.uri().getScheme() + "://" + entered.host() + ":" + url.port())));
     }
 }

@@ -123,7 +123,7 @@ public final class ClusterLeases {
     public Optional<Problem> keepAlive(long id) throws InterruptedException {
         Duration pause = RETRY;
         while (true) {
-            switch (Result.of(() -> polls.renew(id))) {
+            switch (Polling.read(() -> Result.of(() -> polls.renew(id)))) {
                 case Result.Done<Duration>(Duration time)
                 when time.isZero() -> {
                     return Optional.empty();

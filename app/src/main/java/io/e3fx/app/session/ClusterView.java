@@ -32,6 +32,18 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return leader(members);
     }
 
+    /** The {@link #leader}, or else the member that its followers name although it cannot be reached from here. */
+    public Optional<MemberView> reportedLeader() {
+        return leader().or(() -> members.stream()
+                .filter(member -> member.route().report() == MemberRoute.Report.LEADER)
+                .findFirst());
+    }
+
+    /** Whether a member may be running although it does not respond here. */
+    public boolean hasUnreachable() {
+        return members.stream().anyMatch(member -> member.standing() == Standing.UNREACHABLE);
+    }
+
     private static Optional<MemberView> leader(List<MemberView> members) {
         return members.stream()
                 .filter(member -> member.standing() == Standing.LEADER)
@@ -85,12 +97,15 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return members.stream().filter(member -> !member.isLearner()).toList();
     }
 
-    /** Whether a majority of the voters is seen to be connected to the leader. */
+    /** Whether a majority of the voters is connected to the leader, which may rest on voters that are out of reach. */
     public boolean hasQuorum() {
         long connected = voters().stream()
                 .filter(member -> member.standing().isInTouch())
                 .count();
-        return connected > voters().size() / 2;
+        long unreachable = voters().stream()
+                .filter(member -> member.standing() == Standing.UNREACHABLE)
+                .count();
+        return connected > 0 && connected + unreachable > voters().size() / 2;
     }
 
     /** Marks members that are known to be partitioned: without a leader, their responses alone do not show it. */

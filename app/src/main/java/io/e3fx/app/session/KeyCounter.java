@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,11 +46,19 @@ final class KeyCounter {
      */
     Optional<KeyCount> update(OptionalLong watchedIndex) throws EtcdException, InterruptedException {
         changedIndex = Math.max(changedIndex, watchedIndex.orElse(0));
-        if (watchedIndex.isEmpty() && !isOutdated() && isDue(nextProbe)) {
-            probe();
-        }
-        if (isOutdated() && isDue(nextCount)) {
-            recount();
+        try {
+            if (watchedIndex.isEmpty() && !isOutdated() && isDue(nextProbe)) {
+                probe();
+            }
+            if (isOutdated() && isDue(nextCount)) {
+                recount();
+            }
+        } catch (UnexpectedReplyException e) {
+            // An API that has served a count is not disabled; a proxy may have failed once.
+            return Optional.of(count.orElseThrow(() -> e).outdated());
+        } catch (RuntimeException defect) {
+            var _ = Polling.report(defect);
+            return count.map(KeyCount::outdated);
         }
         return isOutdated() ? count.map(KeyCount::outdated) : count;
     }

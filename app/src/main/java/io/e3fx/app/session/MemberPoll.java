@@ -1,7 +1,10 @@
 package io.e3fx.app.session;
 
-import static io.e3fx.app.session.MemberView.Standing.DOWN;
+import static java.util.function.Predicate.not;
 
+import io.e3fx.app.session.MemberLocator.Location;
+import io.e3fx.app.session.MemberLocator.Response;
+import io.e3fx.app.session.MemberLocator.Round;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
@@ -10,20 +13,14 @@ import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
-import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -49,13 +46,11 @@ final class MemberPoll implements Runnable {
     private final ClusterAccess access;
     private final WatchLoop watch;
     private final ExecutorService executor;
-    private final InstantSource clock;
     private final Consumer<? super ClusterView> sink;
     private final Consumer<? super Map<Endpoint, Standing>> found;
-    private final Set<Endpoint> answered = new LinkedHashSet<>();
-    private final Map<String, Instant> downSince = new HashMap<>();
+    private final MemberLocator locator;
+    private final SilentMembers silentMembers;
     private List<Member> known = List.of();
-    private Endpoint lastEndpoint;
     private boolean isPaused;
 
     /** Whether a request of the current round was rejected for its credentials. */
@@ -72,6 +67,7 @@ final class MemberPoll implements Runnable {
             ClusterClient client,
             ClusterAccess access,
             WatchLoop watch,
+            PeerConnections.Metrics metrics,
             ExecutorService executor,
             InstantSource clock,
             Consumer<? super ClusterView> sink,
@@ -81,9 +77,9 @@ final class MemberPoll implements Runnable {
         this.watch = watch;
         this.found = found;
         this.executor = executor;
-        this.clock = clock;
         this.sink = sink;
-        this.lastEndpoint = client.endpoints().getFirst();
+        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, clock));
+        this.silentMembers = new SilentMembers(metrics, clock);
     }
 
     @Override
@@ -136,9 +132,7 @@ final class MemberPoll implements Runnable {
     private ClusterView ask() throws InterruptedException {
         Optional<Problem> problem = Optional.empty();
         try {
-            Reply<List<Member>> reply = client.members();
-            known = reply.value();
-            lastEndpoint = reply.endpoint();
+            known = client.members().value();
         } catch (EtcdException failure) {
             problem = Optional.of(Problem.of(failure));
             if (problem.get().needsLogin()) {
@@ -147,149 +141,87 @@ final class MemberPoll implements Runnable {
                 isDenied = true;
             }
         }
-        List<MemberView> members = FanOut.poll(executor, known, this::ask).stream()
-                .map(this::remember)
+        Round round = locator.locate(known);
+        List<Location> silent = round.locations().stream()
+                .filter(location -> location.response().isEmpty())
                 .toList();
+        List<MemberView> members = new ArrayList<>(FanOut.poll(
+                executor,
+                round.locations().stream().filter(not(silent::contains)).toList(),
+                this::responding));
+        members.addAll(silentMembers.describe(silent, new ClusterView(members, problem), round));
         ClusterView view = new ClusterView(members, problem);
-        tellWhereMembersAnswer(view);
+        found.accept(standings(view, round));
         return view;
     }
 
-    /**
-     * Reports the endpoints that may be asked. A member that has answered once counts among them until the cluster no longer
-     * lists it.
-     */
-    private void tellWhereMembersAnswer(ClusterView view) throws InterruptedException {
-        List<Endpoint> listed = view.members().stream()
-                .flatMap(member -> member.clientUrl().stream())
-                .map(Endpoint::new)
-                .toList();
-        answered.retainAll(listed);
-        view.members().stream()
-                .filter(member -> member.standing().isUp())
-                .flatMap(member -> member.clientUrl().stream())
-                .map(Endpoint::new)
-                .forEach(answered::add);
-        List<Endpoint> all = Stream.concat(access.endpoints().stream(), answered.stream())
+    /** The entered addresses, and those at which members have responded for as long as the cluster lists them. */
+    private Map<Endpoint, Standing> standings(ClusterView view, Round round) {
+        Map<Endpoint, Standing> standings = new LinkedHashMap<>();
+        Stream.concat(
+                        access.endpoints().stream(),
+                        round.locations().stream().flatMap(location -> location.address().stream()))
                 .distinct()
                 .limit(MOST_ENDPOINTS)
-                .toList();
-        Map<Endpoint, Standing> standings = new LinkedHashMap<>();
-        for (Endpoint endpoint : all) {
-            standings.put(endpoint, standing(endpoint, view));
-        }
-        found.accept(standings);
+                .forEach(address -> standings.put(
+                        address,
+                        round.at(address)
+                                .map(response -> standing(address, response, view))
+                                .orElse(Standing.DOWN)));
+        return standings;
     }
 
-    /**
-     * The standing of the member that answers at an endpoint, which no member may advertise: a host's name, say, or the end
-     * of a tunnel.
-     */
-    private Standing standing(Endpoint endpoint, ClusterView view) throws InterruptedException {
-        Optional<MemberView> known = view.at(endpoint);
-        if (known.isPresent()) {
-            return known.get().standing();
-        }
-        try {
-            MemberStats stats = client.via(endpoint).stats().value();
-            boolean isIsolated = view.members().stream()
-                    .filter(member -> member.id().equals(stats.id()))
-                    .anyMatch(member -> member.standing() == Standing.ISOLATED);
-            return isIsolated ? Standing.ISOLATED : standing(stats);
-        } catch (EtcdException _) {
-            return DOWN;
-        }
+    /** Several entered addresses may lead to one member, and one may lead to a member that is not listed. */
+    private static Standing standing(Endpoint address, Response response, ClusterView view) {
+        return view.at(address)
+                .or(() -> view.members().stream()
+                        .filter(member -> member.id().equals(response.memberId()))
+                        .findFirst())
+                .map(MemberView::standing)
+                .orElseGet(() -> standing(response.stats().value()));
     }
 
-    private MemberView ask(Member member) throws InterruptedException {
-        if (member.clientUrls().isEmpty()) {
-            return view(member, Optional.empty(), Standing.UNSTARTED);
-        }
-        Endpoint endpoint;
-        try {
-            endpoint = endpoint(member);
-        } catch (IllegalArgumentException _) {
-            return view(member, Optional.of(member.clientUrls().getFirst()), DOWN);
-        }
-        Optional<URI> url = Optional.of(endpoint.uri());
-        if (!access.mayAsk(endpoint)) {
-            return view(member, url, DOWN);
-        }
-        try {
-            ClusterClient direct = client.via(endpoint);
-            Instant asked = clock.instant();
-            Reply<MemberStats> stats = direct.stats();
-            Duration latency = Duration.between(asked, clock.instant());
-            Reply<?> newest = newest(direct, stats);
-            return new MemberView(
-                    member.id(),
-                    name(member),
-                    url,
-                    standing(stats.value()),
-                    newest.raftTerm(),
-                    newest.raftIndex().isPresent() ? newest.raftIndex() : stats.raftIndex(),
-                    newest.etcdIndex(),
-                    Optional.of(latency),
-                    Optional.empty(),
-                    member.isLearner()
-                            || stats.value()
-                                    .status()
-                                    .filter(Maintenance.Status::isLearner)
-                                    .isPresent(),
-                    stats.value().status());
-        } catch (EtcdException _) {
-            return view(member, url, DOWN);
-        }
+    private MemberView responding(Location location) throws InterruptedException {
+        Member member = location.member();
+        Endpoint address = location.address().orElseThrow();
+        Response response = location.response().orElseThrow();
+        Reply<MemberStats> stats = response.stats();
+        Reply<?> newest = newest(client.via(address), stats);
+        return new MemberView(
+                member.id(),
+                name(member),
+                Optional.of(address.uri()),
+                standing(stats.value()),
+                newest.raftTerm(),
+                newest.raftIndex().isPresent() ? newest.raftIndex() : stats.raftIndex(),
+                newest.etcdIndex(),
+                Optional.of(response.latency()),
+                Optional.empty(),
+                member.isLearner()
+                        || stats.value()
+                                .status()
+                                .filter(Maintenance.Status::isLearner)
+                                .isPresent(),
+                stats.value().status(),
+                new MemberRoute(location.route(), member.clientUrls(), MemberRoute.Report.NONE));
     }
 
-    /** An answer with the member's indexes. One that refuses the user's question is up all the same. */
-    private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws EtcdException, InterruptedException {
+    /** A response with the member's indexes. A member that has reported its status is up even if this read fails. */
+    private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws InterruptedException {
         if (watch.isSuspended()) {
             return stats;
         }
         try {
             return member.exists(access.start());
-        } catch (RefusedException refused) {
-            if (Problem.of(refused).mayNeedLogin()) {
+        } catch (EtcdException failure) {
+            if (Problem.of(failure).mayNeedLogin()) {
                 isDenied = true;
             }
             return stats;
         }
     }
 
-    /** The first of its addresses that may be asked, or else the first. */
-    private Endpoint endpoint(Member member) {
-        List<Endpoint> all = member.clientUrls().stream()
-                .map(url -> access.addresses().reachable(url, lastEndpoint))
-                .toList();
-        return all.stream().filter(access::mayAsk).findFirst().orElse(all.getFirst());
-    }
-
-    private MemberView remember(MemberView member) {
-        if (member.standing() != DOWN) {
-            downSince.remove(member.id());
-            return member;
-        }
-        return member.since(downSince.computeIfAbsent(member.id(), _ -> clock.instant()));
-    }
-
-    private static MemberView view(Member member, Optional<URI> url, Standing standing) {
-        OptionalLong none = OptionalLong.empty();
-        return new MemberView(
-                member.id(),
-                name(member),
-                url,
-                standing,
-                none,
-                none,
-                none,
-                Optional.empty(),
-                Optional.empty(),
-                member.isLearner(),
-                Optional.empty());
-    }
-
-    private static String name(Member member) {
+    static String name(Member member) {
         return member.isUnstarted() ? member.id() : member.name();
     }
 

@@ -87,7 +87,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         OptionalLong reported = member.status().get().quotaBytes();
         return reported.isPresent()
                 ? reported
-                : readMetrics(new Endpoint(member.clientUrl().orElseThrow()));
+                : readQuota(new Endpoint(member.clientUrl().orElseThrow()));
     }
 
     private void probe(MemberView member) {
@@ -102,8 +102,8 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
                     facts,
                     facts.quotaBytes().isPresent() == member.status().isPresent()
                             && facts.certificate().isPresent() == secure.isPresent());
-        } catch (IllegalArgumentException _) {
-            // The member advertises a URL that is not an endpoint.
+        } catch (RuntimeException defect) {
+            var _ = Polling.report(defect);
             store(member, new MemberFacts(OptionalLong.empty(), Optional.empty()), false);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -115,25 +115,29 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
                 member.id(), (_, last) -> new Probe(last.at(), last.wasDown(), isComplete, Optional.of(facts)));
     }
 
+    OptionalLong readQuota(Endpoint member) throws InterruptedException {
+        return readMetrics(member, TIMEOUT).map(Space::quotaIn).orElse(OptionalLong.empty());
+    }
+
     /** {@code /metrics} needs no password, so none is sent. */
-    OptionalLong readMetrics(Endpoint member) throws InterruptedException {
+    Optional<String> readMetrics(Endpoint member, Duration timeout) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientOptions options = ClientOptions.defaults()
                 .withTunnel(access.tunnel())
                 .withListener(listener)
                 .withLimits(new ClientLimits(
                         usual.connectTimeout(),
-                        TIMEOUT,
-                        TIMEOUT,
+                        timeout,
+                        timeout,
                         MAX_METRICS_BYTES,
                         usual.maxEventBytes(),
                         usual.maxTargetBytes()));
         try (V2Client http = Clients.v2(
                 List.of(member),
                 access.tls().map(tls -> options.withTls(tls.context())).orElse(options))) {
-            return Space.quotaIn(http.send(RawRequest.of("GET", "/metrics")).body());
+            return Optional.of(http.send(RawRequest.of("GET", "/metrics")).body());
         } catch (EtcdException _) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 }

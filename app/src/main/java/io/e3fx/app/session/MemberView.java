@@ -21,6 +21,7 @@ import java.util.OptionalLong;
  * @param downSince since when it does not answer
  * @param isLearner whether it replicates the log without a vote
  * @param status its database and the alarms; absent while it is down, in the v2 API, and for users who may not call Status
+ * @param route how it is reached, or why it is not
  */
 public record MemberView(
         String id,
@@ -33,7 +34,36 @@ public record MemberView(
         Optional<Duration> latency,
         Optional<Instant> downSince,
         boolean isLearner,
-        Optional<Maintenance.Status> status) {
+        Optional<Maintenance.Status> status,
+        MemberRoute route) {
+
+    /** A member that is reached at the URL that it advertises. */
+    public MemberView(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            Standing standing,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince,
+            boolean isLearner,
+            Optional<Maintenance.Status> status) {
+        this(
+                id,
+                name,
+                clientUrl,
+                standing,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                isLearner,
+                status,
+                MemberRoute.DIRECT);
+    }
 
     /** A voting member whose database is unknown. */
     public MemberView(
@@ -73,23 +103,8 @@ public record MemberView(
     /** The same member with another standing. */
     MemberView with(Standing other) {
         return new MemberView(
-                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status);
-    }
-
-    /** The same member, silent since then. */
-    MemberView since(Instant start) {
-        return new MemberView(
-                id,
-                name,
-                clientUrl,
-                standing,
-                raftTerm,
-                raftIndex,
-                etcdIndex,
-                latency,
-                Optional.of(start),
-                isLearner,
-                status);
+                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
+                route);
     }
 
     /** What a member is at the moment. */

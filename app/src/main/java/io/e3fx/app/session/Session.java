@@ -19,7 +19,6 @@ import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One connection to a cluster: its keys, its watch and the state of its members. Owns its threads and ends them at
@@ -47,6 +47,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final KeyAccess keys;
     private final WatchLoop watch;
     private final MemberPoll poll;
+    private final List<Runnable> loops;
     private final EtcdWriteProbe writeProbe;
     private final MemberProbes probes;
     private final SshTunnel.Hold tunnel;
@@ -54,7 +55,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     /**
      * Creates it; {@link #start()} connects. The session calls the listeners on threads of its own.
      *
-     * @param access where the cluster is; all members that answer are used, not only those that are named
+     * @param access where the cluster is; other members are used where a {@link MemberLocator} finds them
      * @param feed gets the updates of the watch
      * @param members gets the state of the members
      * @param requests gets each request
@@ -105,7 +106,18 @@ public final class Session implements KeyspaceSession, RawRequests {
                 new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
         Consumer<ClusterView> probing = probes::refresh;
         this.poll = new MemberPoll(
-                pollClient, access, watch, executor, clock, probing.andThen(members), standings.andThen(this::use));
+                pollClient,
+                access,
+                watch,
+                member -> probes.readMetrics(member, POLL_ANSWER),
+                executor,
+                clock,
+                probing.andThen(members),
+                standings.andThen(this::use));
+        this.loops = List.of(
+                () -> Polling.supervise(watch, problem -> feed.accept(new WatchUpdate.Stale(problem, clock.instant()))),
+                () -> Polling.supervise(
+                        poll, problem -> members.accept(new ClusterView(List.of(), Optional.of(problem)))));
         this.tunnel = access.hold();
     }
 
@@ -136,7 +148,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     public boolean hasSameKeys(KeyspaceSession other) {
         return other instanceof Session session
                 && clusterId().equals(other.clusterId())
-                && !Collections.disjoint(client.endpoints(), session.client.endpoints());
+                && addresses().anyMatch(own -> session.addresses().anyMatch(theirs -> Hosts.isSame(own, theirs)));
+    }
+
+    private Stream<Endpoint> addresses() {
+        return Stream.concat(access.endpoints().stream(), client.endpoints().stream());
     }
 
     @Override
@@ -215,7 +231,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterScan> usageScan() {
         return client instanceof V3Client v3
-                ? Optional.of(new ClusterScan(v3, probes::readMetrics, Thread::sleep))
+                ? Optional.of(new ClusterScan(v3, probes::readQuota, Thread::sleep))
                 : Optional.empty();
     }
 
@@ -249,8 +265,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public void start() {
-        executor.execute(watch);
-        executor.execute(poll);
+        loops.forEach(executor::execute);
     }
 
     @Override

@@ -62,7 +62,7 @@ final class History {
         dropBefore(now.at().minus(RETENTION));
         recordAbsent(now);
         now.cards().forEach(card -> recordMember(now, card));
-        now.cluster().leader().ifPresent(member -> recordLeader(now.at(), member));
+        now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
         // The same view comes again, without a poll, when a local process is started or stopped.
         if (previous == null || !previous.cluster().equals(now.cluster())) {
             recordMetrics(now);

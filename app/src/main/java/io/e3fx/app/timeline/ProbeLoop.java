@@ -1,5 +1,6 @@
 package io.e3fx.app.timeline;
 
+import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.WriteProbe;
@@ -99,7 +100,7 @@ final class ProbeLoop implements AutoCloseable {
         inFlight++;
         threads.execute(() -> {
             try {
-                completed(probe.send(member));
+                completed(Polling.read(() -> probe.send(member)));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

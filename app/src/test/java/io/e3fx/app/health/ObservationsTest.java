@@ -12,6 +12,7 @@ import io.e3fx.app.health.Finding.Severity;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberFacts;
+import io.e3fx.app.session.MemberRoute;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.session.Validity;
@@ -26,6 +27,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ObservationsTest {
 
@@ -44,7 +47,7 @@ class ObservationsTest {
         now = now.plusSeconds(4);
 
         assertThat(poll(member("a", LEADERLESS, 9), member("b", DOWN, 0)))
-                .containsExactly(new Finding.NoQuorum(1, 2), new Finding.Unreachable(List.of("b")));
+                .containsExactly(new Finding.NoQuorum(1, 2), new Finding.Down(List.of("b")));
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9))).isEmpty();
     }
 
@@ -54,7 +57,7 @@ class ObservationsTest {
         now = now.plusSeconds(60);
 
         assertThat(poll(member("a", FOLLOWER, 9), member("b", DOWN, 0), member("c", DOWN, 0)))
-                .containsExactly(new Finding.Unreachable(List.of("b", "c")));
+                .containsExactly(new Finding.Down(List.of("b", "c")));
     }
 
     @Test
@@ -131,6 +134,44 @@ class ObservationsTest {
                 .containsExactly(
                         new Finding.Unchecked(Check.QUOTA, List.of("a")),
                         new Finding.Unchecked(Check.CERTIFICATE, List.of("a")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(MemberRoute.Kind.class)
+    void anUnreachableMemberIsAWarningOnlyIfItMayBeDown(MemberRoute.Kind route) {
+        MemberView leader = member("a", LEADER, 10);
+        List<String> advertised = List.of("http://localhost:2379");
+
+        assertThat(poll(leader, routed(Standing.UNREACHABLE, route, MemberRoute.Report.CONNECTED)))
+                .containsExactly(new Finding.Unreachable(List.of("b"), route, advertised, true))
+                .allMatch(finding -> finding.severity() == Finding.Severity.UNCHECKED);
+        assertThat(poll(leader, routed(Standing.UNREACHABLE, route, MemberRoute.Report.NONE)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.WARNING);
+    }
+
+    @Test
+    void reportsAnAdvertisedUrlThatIsNotUsed() {
+        assertThat(poll(routed(LEADER, MemberRoute.Kind.ENTERED, MemberRoute.Report.NONE)))
+                .containsExactly(new Finding.EnteredOnly(
+                        List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));
+    }
+
+    private MemberView routed(Standing standing, MemberRoute.Kind route, MemberRoute.Report report) {
+        MemberView b = member("b", standing, 10);
+        return new MemberView(
+                b.id(),
+                b.name(),
+                b.clientUrl(),
+                standing,
+                b.raftTerm(),
+                b.raftIndex(),
+                b.etcdIndex(),
+                b.latency(),
+                b.downSince(),
+                false,
+                b.status(),
+                new MemberRoute(route, List.of(URI.create("http://localhost:2379")), report));
     }
 
     /** Also checks that each finding has a title and a remedy. */

@@ -169,22 +169,33 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void membersThatAreOutOfReachAreToldWithWhereTheyMayBe() throws Exception {
+    void aMemberThatRespondsAtTheEnteredAddressNeedsNoMapping() throws Exception {
         start(plain());
-        Endpoint elsewhere = Endpoint.parse("http://127.0.0.1:1");
-        serve(Map.of(), elsewhere.toString());
-        ClusterAccess access = ClusterAccess.of(List.of(endpoint("http")));
-        CheckResult result = check(access);
+        serve(Map.of(), "http://127.0.0.1:1");
+
+        assertThat(check(ClusterAccess.of(List.of(endpoint("http")))).step(CheckStep.MEMBERS))
+                .containsInstanceOf(CheckResult.Step.Passed.class);
+    }
+
+    @Test
+    void suggestsAMappingForAMemberThatIsOutOfReach() throws Exception {
+        start(plain());
+        serve(Map.of());
+        server.removeContext("/v2/members");
+        answer(Map.of(), "/v2/members", """
+                {"members":[{"id":"a1","name":"one","peerURLs":["http://one:2380"],"clientURLs":["http://0.0.0.0:1"]},
+                {"id":"b2","name":"two","peerURLs":["http://two:2380"],"clientURLs":["http://0.0.0.0:1"]}]}""");
+
+        CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
+
         assertThat(result.isUsable()).isTrue();
         assertThat(result.step(CheckStep.MEMBERS).orElseThrow())
                 .isInstanceOfSatisfying(
                         CheckResult.Step.Warned.class,
                         warned -> assertThat(warned.finding())
-                                .isEqualTo(new ConnectionFinding.MembersElsewhere(
-                                        List.of(new ConnectionFinding.Elsewhere("one", elsewhere, endpoint("http"))))));
-
-        ClusterAccess mapped = access.with(new AddressMap(Map.of(elsewhere, endpoint("http"))));
-        assertThat(check(mapped).step(CheckStep.MEMBERS).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
+                                .isEqualTo(
+                                        new ConnectionFinding.MembersElsewhere(List.of(new ConnectionFinding.Elsewhere(
+                                                "two", Endpoint.parse("0.0.0.0:1"), Endpoint.parse("127.0.0.1:1"))))));
     }
 
     private CheckResult check(ClusterAccess access) throws InterruptedException {

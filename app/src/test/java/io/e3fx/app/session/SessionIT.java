@@ -218,8 +218,8 @@ class SessionIT {
             task.run();
         }))) {
             WatchLoop watch = new WatchLoop(other, Key.ROOT, new ClusterIdentity("/"), _ -> {}, InstantSource.system());
-            MemberPoll poll =
-                    new MemberPoll(other, access, watch, interrupted, InstantSource.system(), _ -> {}, _ -> {});
+            MemberPoll poll = new MemberPoll(
+                    other, access, watch, _ -> Optional.empty(), interrupted, InstantSource.system(), _ -> {}, _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("told to its thread").isTrue();
         }

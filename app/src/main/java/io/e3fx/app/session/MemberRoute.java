@@ -1,0 +1,45 @@
+package io.e3fx.app.session;
+
+import java.net.URI;
+import java.util.List;
+
+/**
+ * How the app reaches a member, or why it cannot. Immutable.
+ *
+ * @param advertised the member's client URLs, for display only: they may lead to another server
+ * @param report what other members say about it while it does not respond
+ */
+public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
+
+    /** The route of a member that responds where it says. */
+    static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), Report.NONE);
+
+    public MemberRoute {
+        advertised = List.copyOf(advertised);
+    }
+
+    /** Which addresses are used for a member. */
+    public enum Kind {
+        /** Those that it advertises, or that they are mapped to. */
+        ADVERTISED,
+        /** Only an address that the user entered, and that it does not advertise. */
+        ENTERED,
+        /** None: it advertises a loopback or wildcard URL, which may lead to another server from here. */
+        AMBIGUOUS,
+        /** None: it advertises only Unix sockets, or URLs without TLS to a connection that uses TLS. */
+        UNSUPPORTED
+    }
+
+    /** The state of a member according to its peers. */
+    public enum Report {
+        LEADER,
+        CONNECTED,
+        DISCONNECTED,
+        NONE;
+
+        /** Whether the member is known to be running. */
+        public boolean isRunning() {
+            return this == LEADER || this == CONNECTED;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.CuttableProxy;
+import io.e3fx.app.OneMember;
+import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Endpoint;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A session on real etcd behind a mapped port. */
+class MemberAddressesIT {
+
+    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+
+    /** What responds at the advertised URL has the same cluster and member ID, as a twin does. */
+    @Test
+    @Timeout(120)
+    void usesOnlyTheEnteredAddressAlsoWhileItIsDown(@TempDir Path folder) throws Exception {
+        try (OneMember member = OneMember.ofEtcd(folder).awaitServing();
+                CuttableProxy mapping = new CuttableProxy()) {
+            mapping.connect(member.port());
+            Endpoint entered = Endpoint.parse(mapping.url());
+            ClusterAccess access = ClusterAccess.of(List.of(entered)).with(ApiVersion.V3);
+            try (Session session = new Session(access, _ -> {}, views::add, _ -> {}, InstantSource.system())) {
+                session.start();
+
+                MemberView leader = await(Standing.LEADER);
+                assertThat(leader.clientUrl()).contains(entered.uri());
+                assertThat(leader.status()).isPresent();
+                assertThat(leader.route().kind()).isEqualTo(MemberRoute.Kind.ENTERED);
+
+                mapping.cut();
+                assertThat(await(Standing.DOWN).clientUrl()).contains(entered.uri());
+                assertThat(session.endpoints()).containsExactly(entered);
+                assertThat(session.writeProbe().orElseThrow().endpoints()).containsExactly(entered);
+            }
+        }
+    }
+
+    private MemberView await(Standing standing) throws InterruptedException {
+        while (true) {
+            for (MemberView member : views.take().members()) {
+                if (member.standing() == standing) {
+                    return member;
+                }
+            }
+        }
+    }
+}

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.ClusterInfoCodec;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.CorruptDataException;
 import io.e3fx.node.machine.State;
+import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
@@ -71,7 +72,9 @@ public final class ForceNewCluster {
         boolean hasRun = Files.exists(ratisFolder.resolve("raft-meta"));
         boolean rewrites = Files.exists(pending) || (isRequested && !isDone && hasRun);
         if (rewrites) {
-            rewrite();
+            try (AppliedIndexFile appliedIndex = AppliedIndexFile.of(settings)) {
+                rewrite(appliedIndex);
+            }
         }
         if (!isRequested) {
             Files.deleteIfExists(done);
@@ -88,9 +91,11 @@ public final class ForceNewCluster {
         return rewrites;
     }
 
-    private void rewrite() throws IOException {
+    private void rewrite(AppliedIndexFile appliedIndex) throws IOException {
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        LogRecovery.findLoss(storage, snapshots, appliedIndex.raftIndex())
+                .ifPresent(loss -> log.warn("--force-new-cluster: acknowledged writes may be lost: {}", loss));
         LogRecovery.run(storage, snapshots, group, self, log::warn);
         Applied last = replay(snapshots);
         ClusterMember member = last.state()
@@ -101,6 +106,7 @@ public final class ForceNewCluster {
         Applied alone = new Applied(withoutOthers(last.state()), last.raftIndex() + 1, last.raftTerm());
 
         write(pending, new byte[0]);
+        appliedIndex.reset();
         var _ = snapshots.write(alone);
         // Deletes the log, which now ends before the snapshot.
         LogRecovery.run(storage, snapshots, group, self, log::debug);

@@ -21,6 +21,7 @@ import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.peer.PeerServer;
+import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
@@ -79,6 +80,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private final ReplicatedState machine;
     private final RaftServer server;
     private final Path logFolder;
+    private final AppliedIndexFile appliedIndex;
     private final RaftGroupId groupId;
     private final LogSenders senders;
     private final PeerNetwork network;
@@ -149,9 +151,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 settings.self().origin(), this::send, limits, settings.timing().request());
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        this.appliedIndex = AppliedIndexFile.of(settings);
         this.machine = new ReplicatedState(
                 founding,
                 snapshots,
+                appliedIndex,
                 new SnapshotSchedule(storage.snapshotEntries()),
                 settings.heap(),
                 listener,
@@ -180,6 +184,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 limits.retryPause());
         keepRatisFromEndingTheProcess();
         this.logFolder = storage.log();
+        LogRecovery.checkComplete(storage, snapshots, groupId.getUuid(), appliedIndex.raftIndex());
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts behindPort = new PeerCallHandler.Parts(
@@ -349,6 +354,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         links.close();
         network.close();
         RatisMeters.ofThisProcess().forget(self);
+        appliedIndex.close();
     }
 
     /** Sends a batch of this member to the leader. */

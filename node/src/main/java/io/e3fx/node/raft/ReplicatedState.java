@@ -10,6 +10,7 @@ import io.e3fx.node.machine.NoRoomException;
 import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
+import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +51,7 @@ final class ReplicatedState extends BaseStateMachine {
     private static final CompletableFuture<Message> NOTHING = CompletableFuture.completedFuture(Message.EMPTY);
 
     private final SnapshotFiles snapshots;
+    private final AppliedIndexFile appliedIndex;
     private final SnapshotSchedule schedule;
     private final Heap heap;
     private final StateListener listener;
@@ -97,11 +99,13 @@ final class ReplicatedState extends BaseStateMachine {
     ReplicatedState(
             State founding,
             SnapshotFiles snapshots,
+            AppliedIndexFile appliedIndex,
             SnapshotSchedule schedule,
             Heap heap,
             StateListener listener,
             Observer observer) {
         this.snapshots = snapshots;
+        this.appliedIndex = appliedIndex;
         this.schedule = schedule;
         this.heap = heap;
         this.listener = listener;
@@ -132,6 +136,7 @@ final class ReplicatedState extends BaseStateMachine {
     public void pause() {
         try {
             snapshots.forceArrived();
+            appliedIndex.reset();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot fsync the leader's snapshot", e);
         }
@@ -242,6 +247,7 @@ final class ReplicatedState extends BaseStateMachine {
                     "the state machine is at entry " + newestIndex + ", and the entries after it are missing");
         }
         newestIndex = raftIndex;
+        appliedIndex.advance(raftIndex);
     }
 
     @Override

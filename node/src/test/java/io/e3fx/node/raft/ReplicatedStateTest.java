@@ -11,6 +11,7 @@ import io.e3fx.node.machine.Batch;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
+import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -78,10 +79,18 @@ class ReplicatedStateTest {
         return new ReplicatedState(
                 FOUNDING,
                 new SnapshotFiles(folder, 2),
+                appliedIndex(folder),
                 new SnapshotSchedule(100),
                 new Heap(1 << 30),
                 new Deaf(),
                 new Failures());
+    }
+
+    /** Closed at once, so that it holds no file open. */
+    private static AppliedIndexFile appliedIndex(Path folder) throws IOException {
+        try (AppliedIndexFile file = new AppliedIndexFile(folder.resolve("applied-index"), 1)) {
+            return file;
+        }
     }
 
     private static final class Deaf implements StateListener {

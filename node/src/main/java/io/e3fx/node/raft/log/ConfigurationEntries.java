@@ -47,6 +47,12 @@ final class ConfigurationEntries {
                 .build();
     }
 
+    /** Whether any entry replaces another one, so that the log is truncated. */
+    static boolean truncates(AppendEntriesRequestProto request, RaftLog log) {
+        AppendEntriesRequestProto rest = withoutKnown(request, log);
+        return rest.getEntriesCount() > 0 && replaces(rest, log);
+    }
+
     /** Whether the first entry replaces another one. */
     static boolean replaces(AppendEntriesRequestProto request, RaftLog log) {
         LogEntryProto first = request.getEntries(0);

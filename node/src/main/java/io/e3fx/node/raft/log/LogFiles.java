@@ -85,17 +85,14 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /**
-     * Checks that the log goes on where the newest snapshot ends, before Ratis reads either. Ratis would start with entries
-     * missing, even on the founding state, and never apply another entry.
+     * Checks that the log does not begin after the newest snapshot. Ratis would start with entries missing, even on the initial
+     * state, and never apply another entry.
      *
      * @param snapshots where the snapshots are, for the message
      * @param snapshotIndex of the last entry in the newest one, {@link RaftLog#INVALID_LOG_INDEX} without one
-     * @return whether the log ended before the snapshot does, and was deleted. That is so when a leader's snapshot took the
-     *     log's place, and then this member was killed: Ratis would go on in the open file, and refuse to leave out what lies
-     *     between
      * @throws IOException with one line for the user: entries are missing
      */
-    boolean follow(Path snapshots, long snapshotIndex) throws IOException {
+    void checkStart(Path snapshots, long snapshotIndex) throws IOException {
         if (!all.isEmpty() && all.getFirst().firstIndex() > snapshotIndex + 1) {
             String snapshot = snapshotIndex == RaftLog.INVALID_LOG_INDEX
                     ? "there is no snapshot in " + snapshots
@@ -105,6 +102,36 @@ public record LogFiles(Path folder, List<LogFile> all) {
                             + " begins with entry " + all.getFirst().firstIndex()
                             + ". Restore the snapshots, or remove the member and add it again with an empty data directory");
         }
+    }
+
+    /**
+     * The index of the last entry that can be read without a gap after the snapshot. File names are not trusted.
+     *
+     * @return lower than {@code snapshotIndex} if the log ends before it; {@link RaftLog#INVALID_LOG_INDEX} without such files
+     * @throws IOException with one line for the user: one of these files is corrupt
+     */
+    long lastReadableIndex(long snapshotIndex) throws IOException {
+        long lastIndex = RaftLog.INVALID_LOG_INDEX;
+        for (LogFile file : all) {
+            if (file.firstIndex() > Math.max(lastIndex, snapshotIndex) + 1) {
+                break;
+            }
+            if (file.lastIndex().orElse(Long.MAX_VALUE) >= snapshotIndex) {
+                OptionalLong entries = RaftLogTail.entries(file.path());
+                if (entries.isEmpty()) {
+                    throw new IOException(damage().orElseThrow());
+                }
+                lastIndex = file.firstIndex() + entries.getAsLong() - 1;
+            }
+        }
+        return lastIndex;
+    }
+
+    /**
+     * Deletes a log that ends before the snapshot, and returns whether it did. A crash leaves such a log after a leader's
+     * snapshot was installed; Ratis would continue in the open file and reject the gap.
+     */
+    boolean deleteIfSuperseded(long snapshotIndex) throws IOException {
         if (all.isEmpty() || all.getLast().firstIndex() > snapshotIndex) {
             return false;
         }

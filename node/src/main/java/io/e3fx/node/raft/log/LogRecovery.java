@@ -3,24 +3,74 @@ package io.e3fx.node.raft.log;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.raft.settings.RaftSettings;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 
-/** Repairs what a crash has left of log and term, before Ratis reads them. */
+/** Detects a lost log, and repairs what a crash has left of log and term, before Ratis reads them. */
 public final class LogRecovery {
     private LogRecovery() {}
 
     /**
-     * Repairs them.
+     * Rejects a log that lacks entries which no crash can have removed. Changes no file, so it precedes {@link #run}.
+     *
+     * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
+     * @throws IOException with one line for the user
+     */
+    public static void checkComplete(
+            RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, OptionalLong appliedIndex)
+            throws IOException {
+        Optional<String> loss = findLoss(storage, snapshots, appliedIndex);
+        if (loss.isPresent()) {
+            String lastResort = termFile(storage, group).exists()
+                    ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
+                    : "";
+            throw new IOException("this member cannot start because its Raft log is incomplete: " + loss.get()
+                    + ". Restore the data directory, or remove the member and add it again with an empty one"
+                    + lastResort);
+        }
+    }
+
+    /**
+     * Describes the entries that the log has lost, if any.
+     *
+     * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
+     * @throws IOException with one line for the user: the log is corrupt, or the snapshot before it is missing
+     */
+    public static Optional<String> findLoss(
+            RaftSettings.Storage storage, SnapshotFiles snapshots, OptionalLong appliedIndex) throws IOException {
+        long snapshotIndex = snapshots.newestEntry().getIndex();
+        LogFiles files = LogFiles.in(storage.log());
+        files.checkStart(storage.snapshots(), snapshotIndex);
+        long lastIndex = files.lastReadableIndex(snapshotIndex);
+        if (appliedIndex.isEmpty()) {
+            // Earlier releases did not record the index. A file that a crash left blank begins after the snapshot.
+            Optional<LogFiles.LogFile> open = files.open().filter(file -> file.firstIndex() <= snapshotIndex);
+            return open.isPresent() && RaftLogTail.isBlank(open.get().path())
+                    ? Optional.of(open.get().path() + " is empty")
+                    : Optional.empty();
+        }
+        long applied = appliedIndex.getAsLong();
+        // A later snapshot may be a leader's, which replaces the whole log.
+        if (applied <= lastIndex || applied < snapshotIndex) {
+            return Optional.empty();
+        }
+        String content = lastIndex == RaftLog.INVALID_LOG_INDEX ? " is empty" : " ends with entry " + lastIndex;
+        return Optional.of("entry " + applied + " was committed, but the log in " + storage.log() + content);
+    }
+
+    /**
+     * Repairs log and term.
      *
      * @param storage where log and snapshots are kept
      * @param snapshots those of this member
      * @param group the number by which Ratis names the folder of the log
      * @param self this member
      * @param repaired hears of each repair, in one line
-     * @throws IOException with one line for the user: entries are missing, or a file cannot be read or written
+     * @throws IOException with one line for the user: a file cannot be read or written
      */
     public static void run(
             RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, MemberId self, Consumer<String> repaired)
@@ -30,12 +80,15 @@ public final class LogRecovery {
         TermIndex snapshot = snapshots.newestEntry();
         LogFiles files = LogFiles.in(storage.log());
         long lastTerm = Math.max(files.lastTerm().orElse(0), snapshot.getTerm());
-        if (files.follow(storage.snapshots(), snapshot.getIndex())) {
+        if (files.deleteIfSuperseded(snapshot.getIndex())) {
             repaired.accept("deleted a stale log left by a crash; a newer snapshot supersedes it");
         }
-        Path current = storage.log().resolve(group.toString()).resolve("current");
-        if (lastTerm > 0 && new TermFile(current).catchUp(lastTerm, self)) {
+        if (lastTerm > 0 && termFile(storage, group).catchUp(lastTerm, self)) {
             repaired.accept("restored term " + lastTerm + ", which was lost in a crash");
         }
+    }
+
+    private static TermFile termFile(RaftSettings.Storage storage, UUID group) {
+        return new TermFile(storage.log().resolve(group.toString()).resolve("current"));
     }
 }

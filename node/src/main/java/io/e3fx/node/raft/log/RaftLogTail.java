@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -19,11 +20,11 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  * the member would never start again. Such a record was never forced, hence never acknowledged, and is cut off here. Two
  * signs tell it from damage. Its end is missing: the four bytes of its checksum are zeros, and so is all behind them. Or it
  * has a hole, because disks do not write in order: a sector of zeros, as etcd tells it, and no whole record behind the place
- * where it begins. Ratis refuses all other damage; {@link #damage} says where it is.
+ * where it begins. Anything else is corruption; {@link #damage} says where it is.
  */
 final class RaftLogTail {
-    /** What each file begins with: {@code RaftLog1}. */
-    private static final int HEADER_BYTES = 8;
+    /** What each file begins with. Ratis syncs it before it writes the first record. */
+    private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
     private static final int CHECKSUM_BYTES = 4;
     private static final int MAX_LENGTH_BYTES = 5;
@@ -81,9 +82,16 @@ final class RaftLogTail {
         }
     }
 
-    /** How many entries are in an open file of the log; empty when it is damaged. */
-    static OptionalLong entries(Path open) throws IOException {
-        try (FileChannel file = FileChannel.open(open, StandardOpenOption.READ)) {
+    /** Whether a file is empty or all zeros, without even a header. */
+    static boolean isBlank(Path path) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
+            return endOfContent(file) == 0;
+        }
+    }
+
+    /** How many complete entries are in a file of the log; empty when it is corrupt. */
+    static OptionalLong entries(Path path) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
             return content.damagedAt().isPresent() ? OptionalLong.empty() : OptionalLong.of(content.records());
         }
@@ -131,8 +139,12 @@ final class RaftLogTail {
     }
 
     private Content read() throws IOException {
-        long position = HEADER_BYTES;
+        long position = HEADER.length;
         Content content = Content.EMPTY;
+        if (end > position && !read(0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
+            // Ratis would take a zeroed header for an empty file, and delete it.
+            return content.stoppedAt(0, false);
+        }
         while (position < end) {
             OptionalLong length = lengthAt(position);
             if (length.isEmpty()) {

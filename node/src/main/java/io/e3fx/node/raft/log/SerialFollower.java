@@ -63,6 +63,12 @@ public final class SerialFollower extends ForwardingServer {
     private volatile CompletableFuture<AppendEntriesReplyProto> newest =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
+    /**
+     * The newest append that truncates the log. Until it is done Ratis' flush index still counts the replaced entries, so another
+     * request could commit the new ones before they are synced, which {@link AppliedIndexFile} must not see. Guarded by the lock.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
+
     /** Wraps a server; all other calls go to it unchanged. */
     public SerialFollower(RaftServer server) {
         this(server, PATIENCE);
@@ -119,15 +125,17 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     @Override
-    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto received)
             throws IOException {
         oneAtATime.lock();
         try {
+            AppendEntriesRequestProto request = truncation.isDone() ? received : withoutCommit(received);
             if (request.getEntriesCount() == 0) {
                 return super.appendEntriesAsync(withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
             }
             RaftServer.Division division = division(request.getServerRequest());
             RaftLog log = division.getRaftLog();
+            boolean truncates = ConfigurationEntries.truncates(request, log);
             CompletableFuture<AppendEntriesReplyProto> own =
                     appendTo(division, withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
             CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
@@ -143,6 +151,9 @@ public final class SerialFollower extends ForwardingServer {
                         }
                     });
             newest = answer;
+            if (truncates) {
+                truncation = answer;
+            }
             return answer;
         } finally {
             oneAtATime.unlock();
@@ -165,7 +176,9 @@ public final class SerialFollower extends ForwardingServer {
             return super.appendEntriesAsync(rest);
         }
         CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
-        return first.thenCombine(super.appendEntriesAsync(rest), (_, reply) -> reply);
+        // Without a new entry Ratis would not wait for the truncation before it commits.
+        AppendEntriesRequestProto again = rest.getEntriesCount() == 1 ? ConfigurationEntries.firstOf(rest) : rest;
+        return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
 
     /**
@@ -177,6 +190,10 @@ public final class SerialFollower extends ForwardingServer {
         return reply.getResult() == AppendResult.SUCCESS
                 ? answer.setMatchIndex(last).setNextIndex(last + 1).build()
                 : answer.build();
+    }
+
+    private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto request) {
+        return request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     }
 
     /**
@@ -240,6 +257,7 @@ public final class SerialFollower extends ForwardingServer {
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
         RaftLog log = division(request.getServerRequest()).getRaftLog();
         if (request.hasSnapshotChunk() && log.getLastCommittedIndex() < end.getIndex() && log.contains(end)) {
+            await(truncation.handle((_, _) -> true), () -> true, "the log is not synced to disk");
             AppendEntriesRequestProto heartbeat = AppendEntriesRequestProto.newBuilder()
                     .setServerRequest(request.getServerRequest())
                     .setLeaderTerm(request.getLeaderTerm())

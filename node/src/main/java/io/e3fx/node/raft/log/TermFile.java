@@ -35,6 +35,11 @@ final class TermFile {
                 division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
     }
 
+    /** Ratis creates the file before the first entry of the log. */
+    boolean exists() {
+        return Files.exists(file);
+    }
+
     /** Returns when the renamed file is on the disk. */
     void force() throws IOException {
         AtomicFile.force(file.resolveSibling("."));
@@ -61,7 +66,7 @@ final class TermFile {
 
     /** The term in the file. A damaged file counts as new: Ratis refuses it with a message. */
     private long knownTerm() throws IOException {
-        if (!Files.exists(file)) {
+        if (!exists()) {
             return 0;
         }
         Properties known = new Properties();

@@ -127,7 +127,8 @@ class LogFilesTest {
     }
 
     private boolean follow(long snapshotIndex) throws IOException {
-        return LogFiles.in(wal).follow(SNAPSHOTS, snapshotIndex);
+        LogFiles.in(wal).checkStart(SNAPSHOTS, snapshotIndex);
+        return LogFiles.in(wal).deleteIfSuperseded(snapshotIndex);
     }
 
     private Path log(String name) throws IOException {

@@ -128,9 +128,13 @@ class RaftLogTailTest {
     void aLastRecordWithAHoleIsCutOff() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
+            Path appliedIndex = wal(id).resolveSibling("applied-index");
+            byte[] beforeWrite = Files.readAllBytes(appliedIndex);
             cluster.start(id);
             cluster.set(id, "/long", "x".repeat(20_000));
             cluster.stop(id);
+            // A torn record was never applied.
+            Files.write(appliedIndex, beforeWrite);
             put(openFile(), 8192, new byte[4096], 4096);
 
             cluster.start(id);

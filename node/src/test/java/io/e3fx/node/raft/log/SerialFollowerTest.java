@@ -36,10 +36,12 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +60,11 @@ class SerialFollowerTest {
     private InstallSnapshotResult installed = InstallSnapshotResult.SUCCESS;
     private volatile boolean isCandidate = true;
     private boolean isHeld;
+
+    /** The entry that the log has at every index. */
+    private @Nullable TermIndex existing;
+
+    private final List<Long> leaderCommits = Collections.synchronizedList(new ArrayList<>());
 
     @Test
     void anAppendIsAnsweredAfterThoseBeforeIt() throws Exception {
@@ -82,6 +89,26 @@ class SerialFollowerTest {
         follower.appendEntriesAsync(entries(3));
 
         assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(REPLY);
+    }
+
+    @Test
+    void heartbeatCommitsNothingUntilTruncationIsSynced() throws Exception {
+        existing = TermIndex.valueOf(TERM - 1, 3);
+        CompletableFuture<AppendEntriesReplyProto> truncation = underWay();
+        appends.add(CompletableFuture.completedFuture(REPLY));
+        appends.add(CompletableFuture.completedFuture(REPLY));
+        RaftServer follower = new SerialFollower(ratis());
+        AppendEntriesRequestProto heartbeat = entries().toBuilder()
+                .setPreviousLog(TermIndex.valueOf(TERM, 3).toProto())
+                .setLeaderCommit(3)
+                .build();
+
+        follower.appendEntriesAsync(entries(3).toBuilder().setLeaderCommit(2).build());
+        follower.appendEntriesAsync(heartbeat);
+        truncation.complete(REPLY);
+        follower.appendEntriesAsync(heartbeat);
+
+        assertThat(leaderCommits).containsExactly(2L, RaftLog.INVALID_LOG_INDEX, 3L);
     }
 
     @Test
@@ -374,18 +401,24 @@ class SerialFollowerTest {
                         asked -> asked.equals("isCandidate") ? (Object) isCandidate : (Object) (long) TERM);
             case "getRaftStorage" ->
                 stand(RaftStorage.class, _ -> stand(RaftStorageDirectory.class, _ -> termsFolder.toFile()));
-            default -> stand(RaftLog.class, _ -> flushed.get());
+            default -> stand(RaftLog.class, asked -> asked.equals("getTermIndex") ? existing : flushed.get());
         };
     }
 
     /** A stand-in for a part of Ratis, by the names of the called methods. */
-    private static <T> T stand(Class<T> type, Answers answers) {
+    private <T> T stand(Class<T> type, Answers answers) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, _) -> answers.answer(method.getName())));
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    if (arguments != null && arguments[0] instanceof AppendEntriesRequestProto append) {
+                        leaderCommits.add(append.getLeaderCommit());
+                    }
+                    return answers.answer(method.getName());
+                }));
     }
 
     @FunctionalInterface
     private interface Answers {
+        @Nullable
         Object answer(String method) throws Exception;
     }
 }

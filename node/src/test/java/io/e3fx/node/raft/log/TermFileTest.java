@@ -46,6 +46,8 @@ class TermFileTest {
                     Files.delete(file);
                 }
             }
+            // As after a leader's snapshot has replaced the log.
+            Files.write(folder.resolve(id.text()).resolve("applied-index"), new byte[0]);
             write("term=1", "votedFor=" + OTHER);
 
             cluster.start(id);

@@ -1,0 +1,98 @@
+package io.e3fx.node.raft.log;
+
+import io.e3fx.files.AtomicFile;
+import io.e3fx.node.raft.settings.RaftSettings;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code member/applied-index}: the last entry that this member applied from its log. Such an entry is committed and
+ * synced, so no crash can remove it. The log cannot show this: an emptied file looks like one that was being created.
+ *
+ * <p>The file is overwritten in place and never synced. After a power failure it may be out of date or unreadable, which only
+ * weakens the check. It holds the index, then the index XOR the data directory's ID as a checksum. Thread-safe.
+ */
+public final class AppliedIndexFile implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(AppliedIndexFile.class);
+    private static final int FILE_BYTES = 2 * Long.BYTES;
+
+    private final Path path;
+    private final long dataId;
+    private OptionalLong raftIndex = OptionalLong.empty();
+    private boolean isWritable = true;
+
+    /** Not a channel, which an interrupt would close. */
+    private @Nullable RandomAccessFile file;
+
+    /** Reads the file of a member, which need not exist. It is opened by the first {@link #advance}. */
+    public static AppliedIndexFile of(RaftSettings settings) throws IOException {
+        return new AppliedIndexFile(
+                settings.storage().peers().resolveSibling("applied-index"),
+                settings.self().data().value());
+    }
+
+    /** As {@link #of}. A file of another data directory counts as unreadable. */
+    public AppliedIndexFile(Path path, long dataId) throws IOException {
+        this.path = path;
+        this.dataId = dataId;
+        if (Files.exists(path)) {
+            ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path));
+            boolean isValid = bytes.limit() == FILE_BYTES && (bytes.getLong(0) ^ bytes.getLong(Long.BYTES)) == dataId;
+            raftIndex = OptionalLong.of(isValid ? bytes.getLong(0) : RaftLog.INVALID_LOG_INDEX);
+        }
+    }
+
+    /** Empty without a file, as after an earlier release; {@link RaftLog#INVALID_LOG_INDEX} if it is reset or unreadable. */
+    public synchronized OptionalLong raftIndex() {
+        return raftIndex;
+    }
+
+    /** Records an applied entry, unless a later one is recorded. A failure leaves an earlier index, which is safe. */
+    public synchronized void advance(long appliedIndex) {
+        if (!isWritable || appliedIndex <= raftIndex.orElse(RaftLog.INVALID_LOG_INDEX)) {
+            return;
+        }
+        try {
+            write(appliedIndex);
+        } catch (IOException e) {
+            isWritable = false;
+            log.warn("cannot write {}, so a loss of later log entries will not be detected: {}", path, e.toString());
+        }
+    }
+
+    /** Durably forgets the index, before a snapshot replaces the log. */
+    public synchronized void reset() throws IOException {
+        write(RaftLog.INVALID_LOG_INDEX);
+        AtomicFile.force(path);
+    }
+
+    private void write(long index) throws IOException {
+        if (file == null) {
+            file = new RandomAccessFile(path.toFile(), "rw");
+            file.setLength(FILE_BYTES);
+        }
+        file.seek(0);
+        file.write(ByteBuffer.allocate(FILE_BYTES)
+                .putLong(index)
+                .putLong(index ^ dataId)
+                .array());
+        raftIndex = OptionalLong.of(index);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        isWritable = false;
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -55,6 +55,7 @@ public final class EditorViewModel {
     private final Set<Key> restoredKeys = new HashSet<>();
 
     private Set<Key> open = Set.of();
+    private KeyAccess source;
     private boolean isHeld;
     private Predicate<Key> elsewhere = _ -> false;
 
@@ -74,6 +75,7 @@ public final class EditorViewModel {
             InstantSource clock,
             Function<Key, Optional<KeyNode>> knownDirectory) {
         this.access = access;
+        this.source = access;
         this.background = background;
         this.clock = clock;
         this.knownDirectory = knownDirectory;
@@ -197,6 +199,16 @@ public final class EditorViewModel {
 
     private static boolean isDraft(EditState state) {
         return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
+    }
+
+    /** Shows values from these keys from now on. A draft is still compared with, and saved to, the cluster. */
+    public void readFrom(KeyAccess keys) {
+        source = keys;
+        aside.values().removeIf(laidAside -> !isDraft(laidAside));
+        if (state.get().typed().isEmpty()) {
+            state.set(EditState.initial().next(new Input.Chosen(state.get().path())));
+        }
+        reload();
     }
 
     /** Reads the key again. */
@@ -350,9 +362,10 @@ public final class EditorViewModel {
             handle(key, new Input.Read(known.get()));
             return;
         }
-        background.run(
-                () -> access.read(hasDraft ? key.own() : key),
-                result -> handle(
+        KeyAccess from = source;
+        background.run(() -> hasDraft ? access.read(key.own()) : from.read(key), result -> {
+            if (hasDraft || from.equals(source)) {
+                handle(
                         key,
                         switch (result) {
                             case ReadResult.Found found ->
@@ -361,7 +374,9 @@ public final class EditorViewModel {
                                         : new Input.Read(found.node().at(key));
                             case ReadResult.Missing _ -> new Input.NotThere(key);
                             case ReadResult.Failed failed -> new Input.NotRead(key, failed.problem());
-                        }));
+                        });
+            }
+        });
     }
 
     private void saved(Key key, WriteResult result) {

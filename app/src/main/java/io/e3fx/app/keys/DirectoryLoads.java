@@ -86,6 +86,17 @@ final class DirectoryLoads {
         overtaken.addAll(running.keySet());
     }
 
+    /** The same without waiting for the reads in progress, which may take until their timeout. */
+    void restart() {
+        running.forEach((directory, task) -> {
+            task.unsubscribe();
+            waiting.addFirst(directory);
+        });
+        running.clear();
+        overtaken.clear();
+        startWaiting();
+    }
+
     /** Gives the reading up; false if it was not under way. */
     boolean cancel(Key directory) {
         boolean was = progress.remove(directory) != null;

@@ -53,6 +53,7 @@ public final class KeyTreeViewModel {
 
     private final Key top;
     private final Function<Problem, String> sentences;
+    private final TreeSource source;
     private final DirectoryLoads loads;
     private final Rereads rereads;
     private final RowPreviews previews;
@@ -91,10 +92,11 @@ public final class KeyTreeViewModel {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
         this.top = top;
         this.sentences = sentences;
-        loads = new DirectoryLoads(access, background, _ -> showLines(), this::loaded);
-        rereads = new Rereads(access, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
+        source = new TreeSource(access);
+        loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded);
+        rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
         previews = new RowPreviews(
-                access,
+                source,
                 background,
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 directory -> reread(
@@ -311,6 +313,19 @@ public final class KeyTreeViewModel {
         changed(directories, Set.of());
     }
 
+    /** Reloads everything from these keys, and reads from them from now on. */
+    public void readFrom(KeyAccess keys) {
+        source.set(keys);
+        loads.restart();
+        reloadAfterGap();
+    }
+
+    private void reloadAfterGap() {
+        tree.set(tree.get().afterGap());
+        outdated.addAll(tree.get().loadedDirectories());
+        reloadAll();
+    }
+
     /** Lets time pass: what may have changed without an event is read again. To be called about once a second. */
     public void tick(Instant now) {
         rereads.tick(now);
@@ -325,10 +340,8 @@ public final class KeyTreeViewModel {
                 case WatchUpdate.Changed changed -> events.add(changed.event());
                 case WatchUpdate.Reload _ -> {
                     events.clear();
-                    tree.set(tree.get().afterGap());
-                    outdated.addAll(tree.get().loadedDirectories());
                     loads.overtake();
-                    reloadAll();
+                    reloadAfterGap();
                 }
                 case WatchUpdate.Live _ -> {
                     loads.later(Set.copyOf(outdated));

@@ -46,6 +46,11 @@ public record ConnectionStatus(
         return problem.map(why -> why instanceof Problem.RolledBack(Rollback rollback) ? rollback : null);
     }
 
+    /** Whether members respond, but without a quorum. */
+    public boolean lacksQuorum() {
+        return problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
+    }
+
     /** Whether another cluster answers where this one was. */
     public boolean isOfOtherCluster() {
         return problem.filter(Problem.OtherCluster.class::isInstance).isPresent();

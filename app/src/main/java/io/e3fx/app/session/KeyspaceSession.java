@@ -84,6 +84,11 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** The keys that can be shown without a quorum; absent if {@link #keys} needs none. */
+    default Optional<MemberData.Source> memberData() {
+        return Optional.empty();
+    }
+
     /** A member's quota and certificate as last probed; absent before the first probe has ended. Does not block. */
     default Optional<MemberFacts> facts(MemberView member) {
         return Optional.empty();

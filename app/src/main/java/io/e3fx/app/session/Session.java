@@ -217,6 +217,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public Optional<MemberData.Source> memberData() {
+        return client instanceof V3Client v3 ? Optional.of(MemberData.source(v3, access, cluster)) : Optional.empty();
+    }
+
+    @Override
     public KeyScan scan() {
         return new KeyScan(keys, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
     }

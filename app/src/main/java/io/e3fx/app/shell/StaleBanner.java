@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.session.MemberData;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
@@ -22,18 +23,21 @@ final class StaleBanner {
     private final Banner banner = new Banner();
     private final Optional<SshTunnel> tunnel;
     private final MemberActions members;
+    private final MemberDataViewModel memberData;
     private final PageContext context;
     private final Button start;
     private final Button retry;
     private final Button showOther;
     private final Button signIn;
     private final Button refresh;
+    private final Button showMemberData;
 
     /**
      * A banner that is hidden.
      *
      * @param tunnel the connection's SSH tunnel, whose failure is the cause to show
      * @param members starts the cluster if it was stopped here
+     * @param memberData is offered without a quorum
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
      * @param signIn asks for a user name and password
@@ -42,6 +46,7 @@ final class StaleBanner {
     StaleBanner(
             Optional<SshTunnel> tunnel,
             MemberActions members,
+            MemberDataViewModel memberData,
             Runnable reconnect,
             Runnable showOther,
             Runnable signIn,
@@ -49,15 +54,21 @@ final class StaleBanner {
             PageContext context) {
         this.tunnel = tunnel;
         this.members = members;
+        this.memberData = memberData;
         this.context = context;
         this.start = small(Icon.START, "stale.start", members::startAll);
         this.retry = small(Icon.RESTART, "stale.retry", () -> {
             tunnel.ifPresent(SshTunnel::retry);
             reconnect.run();
+            if (memberData.shownProperty().get().isPresent()) {
+                memberData.show();
+            }
         });
         this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
         this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
         this.refresh = small(Icon.REFRESH, "stale.refresh", refresh);
+        this.showMemberData = small(Icon.KEY, "stale.showMemberData", memberData::show);
+        showMemberData.setId("show-member-data");
     }
 
     Banner banner() {
@@ -92,11 +103,30 @@ final class StaleBanner {
         } else if (isOther) {
             say("stale.other", sentence, showOther);
         } else {
-            boolean lacksQuorum =
-                    problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
-            Instant present = context.clock().instant();
-            Duration age = Duration.between(now.since().orElse(present), present);
-            say(lacksQuorum ? "stale.noQuorum" : "stale.title", sentence, retry, Durations.text(age));
+            showOutage(now, sentence);
+        }
+    }
+
+    private void showOutage(ConnectionStatus now, String sentence) {
+        Texts texts = context.texts();
+        Instant present = context.clock().instant();
+        String age = Durations.text(Duration.between(now.since().orElse(present), present));
+        Optional<MemberData> shown = memberData.shownProperty().get();
+        if (shown.isPresent()) {
+            String source = texts.get(
+                    "stale.memberData.source",
+                    shown.get().endpoint(),
+                    Texts.number(shown.get().revision()));
+            say(now.lacksQuorum() ? "stale.memberData" : "stale.title", source + " " + sentence, retry, age);
+        } else if (!now.lacksQuorum()) {
+            say("stale.title", sentence, retry, age);
+        } else {
+            String title = texts.get(now.endpoint().isEmpty() ? "stale.noQuorum.noData" : "stale.noQuorum", age);
+            if (memberData.isOffered()) {
+                banner.say(Banner.Tone.WARNING, title, sentence, showMemberData, retry);
+            } else {
+                banner.say(Banner.Tone.WARNING, title, sentence, retry);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.session.MemberData;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.ConnectionStatus;
@@ -77,7 +78,8 @@ final class StatusLine {
                             case OUTDATED -> texts.get("status.outdated");
                             case STALE -> texts.get("status.stale", age(status));
                         });
-        endpoint.setText(status.endpoint()
+        Optional<MemberData> memberData = workspace.get().memberData();
+        endpoint.setText(memberData.map(MemberData::endpoint).or(status::endpoint)
                 .filter(_ -> !isSnapshot)
                 .map(from ->
                         texts.get("status.endpoint", workspace.get().cluster().memberName(from), from))
@@ -90,7 +92,7 @@ final class StatusLine {
                         .map(tunnel -> texts.get("status.viaSsh", text, tunnel.host()))
                         .orElse(text))
                 .orElse(""));
-        etcdIndex.setText(texts.get("status.etcdIndex", Texts.number(status.etcdIndex())));
+        etcdIndex.setText(texts.get("status.etcdIndex", Texts.number(memberData.map(MemberData::revision).orElse(status.etcdIndex()))));
         keys.setText(texts.get(
                 "status.keys", workspace.get().keys().treeProperty().get().keyCount()));
         int draftCount = workspace.get().editor().draftKeys().size();

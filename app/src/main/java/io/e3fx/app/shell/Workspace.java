@@ -1,5 +1,7 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.MemberData;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.editor.DetailsView;
 import io.e3fx.app.editor.EditorViewModel;
@@ -60,6 +62,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             AppCommand.PRODUCTION,
             AppCommand.FOCUS_MEMBERS);
 
+    /** The commands that act on a draft without writing it. */
+    private static final Set<AppCommand> FOR_DRAFTS = Set.of(AppCommand.REVERT, AppCommand.COMPARE);
+
     private final ClusterViewModel cluster;
     private final Texts texts;
     private final SettingsStore memory;
@@ -67,6 +72,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final CenterPane center;
     private final DetailsView detailsView;
     private final MembersView membersView;
+    private final MemberDataViewModel memberData;
     private final StaleBanner stale;
     private final ConnectionRecovery recovery;
     private final Safeguard safeguard;
@@ -99,9 +105,18 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
+        // A member serves its data without a quorum, but a login or a lookup of roles needs one.
+        memberData = new MemberDataViewModel(
+                cluster,
+                context.background(),
+                problem -> host.warn(
+                        problem instanceof Problem.NoQuorum
+                                ? texts.get("stale.memberData.needsLogin")
+                                : context.sentences().apply(problem)));
         stale = new StaleBanner(
                 cluster.session().access().ssh(),
                 cluster.memberActions(),
+                memberData,
                 cluster.session()::reconnect,
                 host::showOtherCluster,
                 () -> AccountsTool.signIn(page),
@@ -152,6 +167,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         register(host);
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
+        subscriptions.add(memberData.follow());
+        subscriptions.add(memberData.shownProperty().subscribe(() -> {
+            stale.show(cluster.statusProperty().get());
+            showDenied();
+        }));
         subscriptions.add(safeguard.follow());
         subscriptions.add(safeguard.readOnlyProperty().subscribe(this::showDenied));
         subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
@@ -164,6 +184,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** What is known of the cluster. */
     public ClusterViewModel cluster() {
         return cluster;
+    }
+
+    /** The member's own data that the page shows for lack of a quorum. */
+    Optional<MemberData> memberData() {
+        return memberData.shownProperty().get();
     }
 
     /** The words of this page. */
@@ -365,16 +390,23 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showDenied() {
-        Set<AppCommand> denied = isSnapshot()
+        Set<AppCommand> denied = isSnapshot() || memberData().isPresent()
                 ? SnapshotCommands.WRITES
                 : permissions.deniedProperty().get().keySet();
         center.setReadOnly(safeguard.readOnlyProperty().get() || denied.contains(AppCommand.EDIT));
-        center.showDenied(denied, denial(AppCommand.EDIT).or(() -> denial(AppCommand.NEW_KEY)));
+        center.showDenied(denied, roleDenial(AppCommand.EDIT).or(() -> roleDenial(AppCommand.NEW_KEY)));
         treePane.showDenied(denied);
         detailsView.setTtlDenied(denied.contains(AppCommand.TTL));
     }
 
     private Optional<String> denial(AppCommand command) {
+        boolean isWrite = SnapshotCommands.WRITES.contains(command) && !FOR_DRAFTS.contains(command);
+        return isWrite && memberData().isPresent()
+                ? Optional.of(texts.get("stale.memberData.readOnly"))
+                : roleDenial(command);
+    }
+
+    private Optional<String> roleDenial(AppCommand command) {
         return Optional.ofNullable(permissions.deniedProperty().get().get(command))
                 .map(path -> texts.get("readOnly.denied", path));
     }

@@ -1,5 +1,10 @@
 package io.e3fx.launcher.client.v3;
 
+import io.e3fx.messages.MemberListRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.TxnRequest;
+import java.util.Collections;
+import java.util.Map;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
@@ -58,6 +63,8 @@ final class GrpcTransport implements V3Transport {
 
     /** A member may be at work on some gigabytes before it answers. */
     private static final Duration PATIENCE = Duration.ofMinutes(30);
+
+    private static final Duration LEADER_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
     static {
         // Jetty would start JMX to find this number, a tenth of a second for each command of ctl.
@@ -148,7 +155,56 @@ final class GrpcTransport implements V3Transport {
     @Override
     public <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
-        try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), token, limits.idleTimeout())) {
+        Map<String, String> metadata = metadata(token);
+        try {
+            return ask(endpoint, rpc, question, metadata);
+        } catch (NoAnswerException silence) {
+            if (waitsForQuorum(rpc, question)) {
+                requireLeader(endpoint);
+            }
+            throw silence;
+        }
+    }
+
+    /** Whether it is a read that a member without a leader holds back instead of rejecting it. */
+    private static boolean waitsForQuorum(V3Method<?> rpc, Message request) {
+        return switch (request) {
+            case RangeRequest range -> !range.getSerializable();
+            case TxnRequest txn ->
+                rpc.isRead()
+                        && !txn.getSuccessList().stream()
+                                .allMatch(op -> op.getRequestRange().getSerializable());
+            default -> request instanceof AuthenticateRequest;
+        };
+    }
+
+    /**
+     * Tells a member without a leader from one that does not respond. etcd checks {@code hasleader} before anything else, so
+     * this needs no login.
+     *
+     * @throws GrpcException only if the member reports that it has no leader
+     */
+    private void requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
+        Duration timeout = Collections.min(List.of(limits.answerTimeout(), LEADER_CHECK_TIMEOUT));
+        try {
+            var _ = new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout))
+                    .ask(endpoint, V3Method.MEMBERS, MemberListRequest.getDefaultInstance(), Map.of("hasleader", "true"));
+        } catch (GrpcException rejection) {
+            if (rejection.text().contains("no leader")) {
+                throw rejection;
+            }
+        } catch (IOException _) {
+            // The caller reports its own timeout.
+        }
+    }
+
+    private static Map<String, String> metadata(Optional<String> token) {
+        return token.map(value -> Map.of("token", value)).orElse(Map.of());
+    }
+
+    private <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Map<String, String> metadata)
+            throws IOException, GrpcException, InterruptedException {
+        try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), metadata, limits.idleTimeout())) {
             A message = answer.next().orElseThrow(() -> new EOFException("the response has no message"));
             if (answer.next().isPresent()) {
                 throw new IOException("the response has more than one message");
@@ -161,14 +217,14 @@ final class GrpcTransport implements V3Transport {
     public <A extends Message> GrpcAnswer<A> open(
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> questions, Optional<String> token)
             throws IOException, InterruptedException {
-        return open(endpoint, rpc, questions, token, streamIdleTimeout);
+        return open(endpoint, rpc, questions, metadata(token), streamIdleTimeout);
     }
 
     private <A extends Message> GrpcAnswer<A> open(
             Endpoint endpoint,
             V3Method<A> rpc,
             List<? extends Message> questions,
-            Optional<String> token,
+            Map<String, String> metadata,
             Duration idleTimeout)
             throws IOException, InterruptedException {
         if (endpoint.isSecure()) {
@@ -196,7 +252,7 @@ final class GrpcTransport implements V3Transport {
                     .idleTimeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
                     .headers(fields -> {
                         fields.put("te", "trailers");
-                        token.ifPresent(value -> fields.put("token", value));
+                        metadata.forEach(fields::put);
                     })
                     .body(content);
             GrpcAnswer<A> answer = send(request, content, rpc);

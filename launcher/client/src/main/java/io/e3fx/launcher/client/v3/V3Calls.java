@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client.v3;
 
+import io.e3fx.messages.TxnRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.ClientOptions;
@@ -37,6 +38,7 @@ public final class V3Calls {
     private final Login login;
     private final ReadableKeys readableKeys;
     private final long pinnedRevision;
+    private final boolean isSerializable;
 
     V3Calls(List<Endpoint> endpoints, ClientOptions options) {
         this(endpoints, options, new GrpcTransport(options));
@@ -58,15 +60,17 @@ public final class V3Calls {
         this.login = login;
         this.readableKeys = readableKeys;
         this.pinnedRevision = 0;
+        this.isSerializable = false;
     }
 
-    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision) {
+    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision, boolean isSerializable) {
         this.transport = transport;
         this.options = origin.options;
         this.rotation = origin.rotation;
         this.login = origin.login;
         this.readableKeys = origin.readableKeys;
         this.pinnedRevision = pinnedRevision;
+        this.isSerializable = isSerializable;
     }
 
     /** The same for reads at one revision. Writes are rejected. */
@@ -74,7 +78,12 @@ public final class V3Calls {
         if (revision < 1) {
             throw new IllegalArgumentException("the revision must be at least 1: " + revision);
         }
-        return new V3Calls(this, transport, revision);
+        return new V3Calls(this, transport, revision, isSerializable);
+    }
+
+    /** The same as {@link #at}, but ranges are read from a member's own store, without a quorum. */
+    V3Calls serializableAt(long revision) {
+        return new V3Calls(this, transport, revision, true).at(revision);
     }
 
     /** The revision at which keys must be read; 0: the current one. */
@@ -84,13 +93,13 @@ public final class V3Calls {
 
     /** The same for range requests whose response may be too large to receive. */
     V3Calls withMaxReplyBytes(long maxBytes) {
-        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision);
+        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision, isSerializable);
     }
 
     /** The same for one member. */
     public V3Calls via(Endpoint endpoint) {
         V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
-        return pinnedRevision > 0 ? member.at(pinnedRevision) : member;
+        return new V3Calls(member, transport, pinnedRevision, isSerializable);
     }
 
     /** The same for one member that works on all its data, and may be silent for long. */
@@ -124,12 +133,23 @@ public final class V3Calls {
                     "revision " + pinnedRevision + " is read-only",
                     rotation.endpoints().getFirst());
         }
+        Message request = isSerializable ? serializable(question) : question;
         return rotation.ask(rpc.isRead(), endpoint -> {
             if (!rpc.isRead()) {
                 confirm(endpoint);
             }
-            return at(endpoint, rpc, question);
+            return at(endpoint, rpc, request);
         });
+    }
+
+    /** A transaction is serializable if all its ranges are. */
+    private static Message serializable(Message request) {
+        if (request instanceof TxnRequest txn) {
+            TxnRequest.Builder ranges = txn.toBuilder();
+            ranges.getSuccessBuilderList().forEach(op -> op.getRequestRangeBuilder().setSerializable(true));
+            return ranges.build();
+        }
+        return request instanceof RangeRequest range ? range.toBuilder().setSerializable(true).build() : request;
     }
 
     /** Opens a call that answers with a stream of messages; the caller closes it. */
@@ -275,7 +295,8 @@ public final class V3Calls {
 
     /** Reads the user's permissions again and returns whether the readable keys have changed. */
     boolean refreshPermissions() throws EtcdException, InterruptedException {
-        return readableKeys.refresh(this);
+        // Reading a user or a role requires a quorum.
+        return !isSerializable && readableKeys.refresh(this);
     }
 
     /** The user that the cluster sees: that of the credentials, or else that of the client certificate. */

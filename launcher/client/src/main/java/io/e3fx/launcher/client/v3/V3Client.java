@@ -106,6 +106,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
     }
 
+    /** The same as {@link #at} with serializable reads, which need no quorum. Choose the member with {@link #via}. */
+    public ClusterClient serializableAt(long revision) {
+        return new V3Client(calls.serializableAt(revision), ConcurrentHashMap.newKeySet());
+    }
+
     /** The leases; ends with the client. */
     public LeaseAccess leases() {
         return new V3LeaseAccess(calls);

@@ -179,12 +179,12 @@ public record ConnectForm(
     }
 
     private ClusterAccess direct() throws WrongException {
-        List<Endpoint> endpoints = endpoints();
-        Optional<Credentials> credentials = credentials();
-        AddressMap map = parseMapping(mapping);
         try {
             TlsFiles tls = new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
-            boolean isPlain = tls.equals(TlsFiles.none()) && endpoints.stream().noneMatch(Endpoint::isSecure);
+            List<Endpoint> endpoints = endpoints(tls);
+            Optional<Credentials> credentials = credentials();
+            AddressMap map = parseMapping(mapping, tls);
+            boolean isPlain = !tls.isConfigured() && endpoints.stream().noneMatch(Endpoint::isSecure);
             ClusterAccess access = new ClusterAccess(
                     endpoints,
                     credentials,
@@ -215,9 +215,9 @@ public record ConnectForm(
         return "ConnectForm[" + addresses + "]";
     }
 
-    private List<Endpoint> endpoints() throws WrongException {
+    private List<Endpoint> endpoints(TlsFiles tls) throws WrongException {
         try {
-            return Endpoint.parseList(addresses);
+            return Endpoint.parseList(addresses, tls.isConfigured());
         } catch (IllegalArgumentException e) {
             throw new WrongException(Field.ADDRESS, String.valueOf(e.getMessage()));
         }
@@ -234,7 +234,7 @@ public record ConnectForm(
         }
     }
 
-    private static AddressMap parseMapping(String text) throws WrongException {
+    private static AddressMap parseMapping(String text, TlsFiles tls) throws WrongException {
         Map<Endpoint, Endpoint> reachable = new HashMap<>();
         for (String line :
                 text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList()) {
@@ -243,7 +243,7 @@ public record ConnectForm(
                 throw new WrongException(Field.MAPPING, line);
             }
             try {
-                reachable.put(Endpoint.parse(line.substring(0, equals)), Endpoint.parse(line.substring(equals + 1)));
+                reachable.put(Endpoint.parse(line.substring(0, equals), tls.isConfigured()), Endpoint.parse(line.substring(equals + 1), tls.isConfigured()));
             } catch (IllegalArgumentException e) {
                 throw new WrongException(Field.MAPPING, String.valueOf(e.getMessage()));
             }

@@ -37,6 +37,7 @@ final class FindingText {
                 texts.get("check.expired", DAY.format(f.notBefore()), DAY.format(f.notAfter()), f.issuer());
             case ConnectionFinding.OtherName f -> texts.get("check.otherName", f.host(), String.join(", ", f.names()));
             case ConnectionFinding.Untrusted f -> texts.get("check.untrusted", f.issuer());
+            case ConnectionFinding.EmptyIssuer _ -> texts.get("check.emptyIssuer");
             case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");
             case ConnectionFinding.NoTls f -> texts.get("check.noTls", f.details());
             case ConnectionFinding.NotEtcd f -> texts.get("check.notEtcd", f.details());

@@ -218,6 +218,7 @@ public final class ConnectionCheck {
                     case ConnectionFinding.Expired _,
                             ConnectionFinding.OtherName _,
                             ConnectionFinding.Untrusted _,
+ConnectionFinding.EmptyIssuer _,
                             ConnectionFinding.ClientCertificate _ -> true;
                     default -> false;
                 };

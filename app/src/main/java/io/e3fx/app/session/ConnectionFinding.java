@@ -38,6 +38,9 @@ public sealed interface ConnectionFinding {
     /** No trusted authority has signed the certificate. */
     record Untrusted(String issuer) implements ConnectionFinding {}
 
+    /** The certificate names no issuer, so Java cannot parse it, even without verification. */
+    record EmptyIssuer() implements ConnectionFinding {}
+
     /** The server wants a certificate of the client, or another one. */
     record ClientCertificate() implements ConnectionFinding {}
 

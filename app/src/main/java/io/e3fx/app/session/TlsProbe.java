@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.tls.TlsFiles;
@@ -120,9 +121,11 @@ final class TlsProbe {
         if (message.contains("plaintext") || message.contains("Unsupported or unrecognized")) {
             return new ConnectionFinding.PlainServer(authority);
         }
-        if (message.contains("certificate_required")
-                || message.contains("bad_certificate")
-                || message.contains("handshake_failure")) {
+        if (FailureText.isEmptyIssuer(failure)) {
+            return new ConnectionFinding.EmptyIssuer();
+        }
+        if (FailureText.isClientCertificateRejected(failure)
+                || message.contains("Received fatal alert: handshake_failure")) {
             return new ConnectionFinding.ClientCertificate();
         }
         try {

@@ -198,7 +198,7 @@ final class DuCommand implements Callable<Integer> {
     private List<Endpoint> members() throws CommandFailure, ClusterException {
         if (endpoints.isPresent()) {
             try {
-                return Endpoint.parseList(endpoints.get());
+                return Endpoint.parseList(endpoints.get(), tlsFiles().isConfigured());
             } catch (IllegalArgumentException e) {
                 throw invalid("--endpoints: " + e.getMessage());
             }
@@ -247,13 +247,15 @@ final class DuCommand implements Callable<Integer> {
         ClientLimits limits = ClientLimits.defaults();
         ClientOptions options =
                 ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
-        TlsFiles files = new TlsFiles(
+        TlsFiles files = tlsFiles();
+        return files.isConfigured() ? options.withTls(files.context()).withCertificateUser(files.commonName("")) : options;
+    }
+
+    private TlsFiles tlsFiles() {
+        return new TlsFiles(
                 orVariable(caFile, "ETCDCTL_CACERT").map(Path::of),
                 orVariable(certFile, "ETCDCTL_CERT").map(Path::of),
                 orVariable(keyFile, "ETCDCTL_KEY").map(Path::of));
-        return files.equals(TlsFiles.none())
-                ? options
-                : options.withTls(files.context()).withCertificateUser(files.commonName(""));
     }
 
     private Credentials credentials(String login) throws IOException {

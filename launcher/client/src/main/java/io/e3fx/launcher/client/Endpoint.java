@@ -44,12 +44,17 @@ public record Endpoint(URI uri) {
      * @throws IllegalArgumentException with a sentence for the user
      */
     public static Endpoint parse(String text) {
+        return parse(text, false);
+    }
+
+    /** The same; without a scheme it is https if TLS is configured. */
+    public static Endpoint parse(String text, boolean hasTls) {
         String url = text.strip();
         if (url.isEmpty()) {
             throw new IllegalArgumentException("URL is empty");
         }
         try {
-            return new Endpoint(new URI(url.contains("://") ? url : "http://" + url));
+            return new Endpoint(new URI(url.contains("://") ? url : (hasTls ? "https://" : "http://") + url));
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("invalid URL: " + url, e);
         }
@@ -61,9 +66,14 @@ public record Endpoint(URI uri) {
      * @throws IllegalArgumentException when one of them is none, or there is none at all
      */
     public static List<Endpoint> parseList(String text) {
+        return parseList(text, false);
+    }
+
+    /** The same; a URL without a scheme is https if TLS is configured. */
+    public static List<Endpoint> parseList(String text, boolean hasTls) {
         List<Endpoint> endpoints = Arrays.stream(text.split(","))
                 .filter(part -> !part.isBlank())
-                .map(Endpoint::parse)
+                .map(part -> parse(part, hasTls))
                 .distinct()
                 .toList();
         if (endpoints.isEmpty()) {

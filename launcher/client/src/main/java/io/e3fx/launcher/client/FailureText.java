@@ -1,5 +1,7 @@
 package io.e3fx.launcher.client;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -16,6 +18,10 @@ public final class FailureText {
     /** The text for an unknown host name. */
     public static final String UNKNOWN_HOST = "host name not found";
 
+    /** Completes a sentence about a certificate. RFC 5280 requires an issuer; Go does not check that. */
+    public static final String EMPTY_ISSUER =
+            "has an empty issuer name, which Java rejects: reissue it with a subject, such as CN=etcd";
+
     private FailureText() {}
 
     /** A failure in a few words, for people. */
@@ -25,10 +31,13 @@ public final class FailureText {
                 return UNKNOWN_HOST;
             }
         }
+        if (isEmptyIssuer(failure)) {
+            return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
+        }
         return switch (failure) {
             case HttpConnectTimeoutException _ -> "connection timed out";
             case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "connection timed out";
-            case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(text(e));
+            case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(e);
             case ConnectException e ->
                 e.getMessage() == null || e.getMessage().startsWith("Connection refused")
                         ? "connection refused"
@@ -37,13 +46,27 @@ public final class FailureText {
         };
     }
 
-    private static String tlsProblem(String text) {
+    private static String tlsProblem(Throwable failure) {
+        String text = text(failure);
         if (text.contains("PKIX path")) {
             return "the server certificate is not signed by a trusted CA";
         }
-        return text.contains("certificate_required") || text.contains("bad_certificate")
+        return isClientCertificateRejected(failure)
                 ? "the server requires a valid client certificate"
                 : text;
+    }
+
+    /** Whether the server has sent an alert about the client's certificate. Java names its own alerts in the same words. */
+    public static boolean isClientCertificateRejected(Throwable failure) {
+        String text = text(failure);
+        return text.contains("Received fatal alert")
+                && (text.contains("certificate_required") || text.contains("bad_certificate"));
+    }
+
+    /** Whether a certificate could not be parsed because it names no issuer. */
+    public static boolean isEmptyIssuer(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> text(cause).contains("Empty issuer DN"));
     }
 
     /** Whether the connection ended before the answer did. */

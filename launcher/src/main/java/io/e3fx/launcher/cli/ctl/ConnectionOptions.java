@@ -120,7 +120,7 @@ final class ConnectionOptions {
             throw new IllegalArgumentException(
                     "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]");
         }
-        return Endpoint.parseList(named().orElse(DEFAULT_ENDPOINTS));
+        return Endpoint.parseList(named().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
     }
 
     /** The advice when no member answers at the default address: the user may not have named the cluster. */
@@ -141,11 +141,8 @@ final class ConnectionOptions {
         Duration limit = timeout.isPositive() ? timeout : NO_TIMEOUT;
         ClientOptions options =
                 ClientOptions.defaults().withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
-        TlsFiles files = new TlsFiles(
-                present(caFile, "ETCDCTL_CA_FILE").map(Path::of),
-                present(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
-                present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
-        if (!files.equals(TlsFiles.none())) {
+        TlsFiles files = tlsFiles();
+        if (files.isConfigured()) {
             options = options.withTls(files.context());
         }
         Optional<String> user = present(username, "ETCDCTL_USERNAME");
@@ -156,6 +153,13 @@ final class ConnectionOptions {
                 ? options.withListener(
                         (method, url, body) -> console.err().println(DebugCurlLine.of(method, url, body)))
                 : options;
+    }
+
+    private TlsFiles tlsFiles() {
+        return new TlsFiles(
+                present(caFile, "ETCDCTL_CA_FILE").map(Path::of),
+                present(certFile, "ETCDCTL_CERT_FILE").map(Path::of),
+                present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
     }
 
     /** {@code NAME:PASSWORD}, or a name whose password is asked for. */

@@ -1,5 +1,8 @@
 package io.e3fx.launcher.client.tls;
 
+import io.e3fx.launcher.client.FailureText;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,6 +60,11 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
     /** No files: this computer must trust the server. */
     public static TlsFiles none() {
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Whether any TLS option is set. As in etcdctl, an address without a scheme is then https. */
+    public boolean isConfigured() {
+        return !equals(none());
     }
 
     /** Reads the files; the key is not encrypted. */
@@ -125,7 +133,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
             addPkcs12(store, certificate.get(), password.toCharArray());
         } else if (certificate.isPresent() && (key.isPresent() || Pem.hasPrivateKey(certificate.get()))) {
             Path keyFile = key.orElse(certificate.get());
-            List<X509Certificate> chain = Pem.certificates(certificate.get());
+            List<X509Certificate> chain = certificates(certificate.get());
             PrivateKey privateKey = Pem.privateKey(keyFile, password);
             if (!areTogether(privateKey, chain.getFirst())) {
                 throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
@@ -138,6 +146,22 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
                     + certificate.map(Path::toString).orElse("none"));
         }
         return store;
+    }
+
+    /** Names the cause if a certificate that etcd accepts is one that Java does not. */
+    private static List<X509Certificate> certificates(Path file) throws IOException {
+        try {
+            return Pem.certificates(file);
+        } catch (IOException unusable) {
+            try (InputStream in = Files.newInputStream(file)) {
+                var _ = CertificateFactory.getInstance("X.509").generateCertificates(in);
+            } catch (IOException | CertificateException e) {
+                if (FailureText.isEmptyIssuer(e)) {
+                    throw new IOException(file + ": the certificate " + FailureText.EMPTY_ISSUER, e);
+                }
+            }
+            throw unusable;
+        }
     }
 
     private static void addPkcs12(KeyStore store, Path file, char[] password) throws IOException {
@@ -192,7 +216,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
         List<Certificate> trusted = new ArrayList<>();
         if (trustedCa.isPresent()) {
-            trusted.addAll(Pem.certificates(trustedCa.get()));
+            trusted.addAll(certificates(trustedCa.get()));
         } else {
             trusted.addAll(ofJava());
             trusted.addAll(SystemAuthorities.certificates());

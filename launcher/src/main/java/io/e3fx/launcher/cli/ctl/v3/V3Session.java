@@ -64,7 +64,7 @@ final class V3Session implements AutoCloseable {
     /** Calls one member. */
     <A extends Message> A askAt(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().via(Endpoint.parse(endpoint))
+        return calls().via(parse(endpoint))
                 .ask(method, request.build())
                 .value();
     }
@@ -84,7 +84,7 @@ final class V3Session implements AutoCloseable {
     /** Logs in first, because a rejected login has its own exit status. */
     private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
-            client = new V3Client(endpoints().stream().map(Endpoint::parse).toList(), options());
+            client = new V3Client(endpoints().stream().map(this::parse).toList(), options());
             try {
                 client.calls().logIn();
             } catch (RefusedException e) {
@@ -97,8 +97,8 @@ final class V3Session implements AutoCloseable {
     private ClientOptions options() throws V3CommandException {
         ClientOptions options = ClientOptions.defaults().withLimits(limits());
         try {
-            TlsFiles files = new TlsFiles(file(V3Flag.CACERT), file(V3Flag.CERT), file(V3Flag.KEY));
-            if (!files.equals(TlsFiles.none())) {
+            TlsFiles files = tlsFiles();
+            if (files.isConfigured()) {
                 options = options.withTls(files.context());
             }
             String user = arguments.text(V3Flag.USER);
@@ -106,6 +106,14 @@ final class V3Session implements AutoCloseable {
         } catch (IOException e) {
             throw V3CommandException.arguments(String.valueOf(e.getMessage()));
         }
+    }
+
+    private Endpoint parse(String endpoint) {
+        return Endpoint.parse(endpoint, tlsFiles().isConfigured());
+    }
+
+    private TlsFiles tlsFiles() {
+        return new TlsFiles(file(V3Flag.CACERT), file(V3Flag.CERT), file(V3Flag.KEY));
     }
 
     private Credentials credentials(String user) throws IOException {

@@ -47,6 +47,13 @@ record Certificates(Path folder) {
         }
     }
 
+    /** Replaces the server's certificate by a self-signed one with an empty subject and issuer. */
+    void removeServerNames() throws IOException, InterruptedException {
+        run(List.of(("openssl req -x509 -key server.key -out server.crt -days 2 -subj / -config /dev/null"
+                        + " -addext subjectAltName=critical,IP:127.0.0.1")
+                .split(" ")));
+    }
+
     private void make(String name, List<String> more) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes"));
         command.addAll(List.of("-days", "2", "-subj", "/CN=" + name));
@@ -55,6 +62,10 @@ record Certificates(Path folder) {
             command.addAll(List.of("-CA", "ca.crt", "-CAkey", "ca.key"));
         }
         command.addAll(more);
+        run(command);
+    }
+
+    private void run(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -139,6 +139,25 @@ class SshTunnelIT {
         assertThat(prompts).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ClearAllForwardings yes",
+        "ForkAfterAuthentication yes",
+        "RemoteCommand echo %Z",
+        "LogVerbose *:*:*",
+        "IgnoreUnknown UseKeychain;UseKeychain yes",
+        "AddressFamily inet6;ProxyCommand ssh -F CONFIG -W %h:%p plain"
+    })
+    void overridesOptionsThatWouldBreakTheTunnel(String options) throws Exception {
+        Path config = home.resolve("config");
+        String lines = options.replace(';', '\n').replace("CONFIG", config.toString());
+        Files.writeString(config, "Host lax\n" + lines + "\n" + Files.readString(config));
+
+        CheckResult result = check(access("lax", secure.url()));
+
+        assertThat(result.isUsable()).as("%s", result).isTrue();
+    }
+
     @Test
     void aRejectedLoginIsReported() throws Exception {
         assertThat(sshFailure(access("stranger", secure.url())).kind()).isEqualTo(SshFailure.Kind.DENIED);

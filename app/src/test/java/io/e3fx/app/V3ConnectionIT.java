@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.session.ConnectionFinding;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -292,6 +293,32 @@ class V3ConnectionIT {
 
         etcdctl(ROOT + "auth disable");
         assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
+    }
+
+    @Test
+    void namesAnEmptyIssuerAsTheCause() throws Exception {
+        Certificates files = Certificates.in(folder.resolve("pki"));
+        files.removeServerNames();
+        member = closeLater(OneMember.ofEtcdWithoutV2(folder, files));
+        var _ = Etcdctl.run(List.of(
+                "--endpoints=" + member.url(),
+                "--cacert=" + files.file("server.crt"),
+                "--cert=" + files.file("client.crt"),
+                "--key=" + files.file("client.key"),
+                "get",
+                "k"));
+        TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
+        ClusterAccess access = access(Optional.empty(), Optional.of(ClusterAccess.Tls.read(unverified, "")));
+        V3Client client = closeLater(
+                new V3Client(access.endpoints(), ClientOptions.defaults().withTls(unverified.context())));
+
+        assertThat(new ConnectionCheck(access, InstantSource.system(), _ -> {})
+                        .run()
+                        .failure())
+                .contains(new ConnectionFinding.EmptyIssuer());
+        assertThatThrownBy(client::confirm).hasMessageContaining("the server certificate has an empty issuer");
+        assertThatThrownBy(new TlsFiles(Optional.of(files.file("server.crt")), Optional.empty(), Optional.empty())::context)
+                .hasMessageContaining("server.crt: the certificate has an empty issuer");
     }
 
     @Test

@@ -41,7 +41,12 @@ final class FindingText {
             case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");
             case ConnectionFinding.NoTls f -> texts.get("check.noTls", f.details());
             case ConnectionFinding.NotEtcd f -> texts.get("check.notEtcd", f.details());
-            case ConnectionFinding.V2Off f -> texts.get("check.v2Off", f.version());
+            case ConnectionFinding.NoGrpc f -> texts.get("check.noGrpc", f.version());
+            case ConnectionFinding.NoAddress f ->
+                f.findings().entrySet().stream()
+                        .map(entry -> entry.getKey() + ": " + say(entry.getValue()))
+                        .collect(Collectors.joining("\n"));
+            case ConnectionFinding.NoQuorum _ -> texts.get("check.noQuorum");
             case ConnectionFinding.NeedsUser _ -> texts.get("check.needsUser");
             case ConnectionFinding.WrongUser f -> texts.get("check.wrongUser", f.user(), f.start());
             case ConnectionFinding.NoStart f -> texts.get("check.noStart", f.start());

@@ -25,12 +25,12 @@ public final class ApiSearch {
      * Finds v3, unless the cluster has no v3 API, or has v2 keys and no v3 keys. An API that rejects the user ranks between an
      * empty one and one with keys. Blocks.
      *
-     * @return absent if neither API responds
+     * @return absent if v3 does not respond and v2 is not in use: the keys may be behind a proxy that blocks gRPC
      */
     public static Optional<ApiVersion> of(ClusterAccess access) throws InterruptedException {
         Use v2 = use(access.with(ApiVersion.V2), true);
         Use v3 = use(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
-        if (v2.compareTo(v3) > 0) {
+        if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
             return Optional.of(ApiVersion.V2);
         }
         return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
@@ -53,8 +53,9 @@ public final class ApiSearch {
                 return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
             return refused.error().is(ErrorCode.UNAUTHORIZED) ? Use.PROTECTED : Use.UNAVAILABLE;
-        } catch (EtcdException _) {
-            return Use.UNAVAILABLE;
+        } catch (EtcdException failure) {
+            // Without a quorum, a v3 login or listing fails although the API is there.
+            return Problem.of(failure) instanceof Problem.NoQuorum ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }
 }

@@ -102,6 +102,13 @@ public record ClusterAccess(
         return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator, ssh);
     }
 
+    /** The same with one of its endpoints moved to the front. */
+    ClusterAccess preferring(Endpoint first) {
+        List<Endpoint> ordered =
+                Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
+        return new ClusterAccess(ordered, credentials, tls, addresses, start, api, cautions, separator, ssh);
+    }
+
     /** The same through an SSH tunnel. */
     public ClusterAccess through(SshTunnel tunnel) {
         return new ClusterAccess(

@@ -1,5 +1,9 @@
 package io.e3fx.app.session;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.Map;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
@@ -47,14 +51,16 @@ public final class ConnectionCheck {
 
     private final ClusterAccess access;
     private final Duration stepLimit;
-    private final Endpoint endpoint;
     private final TlsProbe probe;
     private final Consumer<? super CheckResult> progress;
     private CheckResult result = CheckResult.NOTHING;
     private long beganNanos;
 
+    /** The address that is being checked. */
+    private Endpoint endpoint;
+
     /**
-     * A check of the first address.
+     * A check that tries the addresses in turn, until etcd responds at one.
      *
      * @param progress told after each step, on the thread that checks
      */
@@ -97,17 +103,44 @@ public final class ConnectionCheck {
     }
 
     private CheckResult checkCluster() throws InterruptedException {
+        CheckResult start = result;
+        CheckResult furthest = start;
+        Map<Endpoint, ConnectionFinding> findings = new LinkedHashMap<>();
+        for (Endpoint next : access.endpoints()) {
+            endpoint = next;
+            result = start;
+            if (checkAddress()) {
+                return result;
+            }
+            findings.put(next, result.failure().orElseThrow());
+            furthest = result.steps().size() > furthest.steps().size() ? result : furthest;
+        }
+        result = furthest;
+        CheckStep last = Collections.max(result.steps().keySet());
+        if (findings.size() > 1 && result.steps().get(last) instanceof CheckResult.Step.Failed failed) {
+            tell(last, new CheckResult.Step.Failed(failed.duration(), new ConnectionFinding.NoAddress(findings)));
+        }
+        return result;
+    }
+
+    /** Whether etcd responds at this address; if so, the steps that concern the whole cluster are done too. */
+    private boolean checkAddress() throws InterruptedException {
         Optional<String> address = resolve();
         if (address.isEmpty() || !connect(address.get()) || !shakeHands()) {
-            return result;
+            return false;
         }
         try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
             Optional<String> version = version(client);
             if (version.isPresent() && keys(client, version.get())) {
                 members();
             }
+            return version.isPresent();
         }
-        return result;
+    }
+
+    /** The connection with the address that has responded first, so that no step waits for the others again. */
+    private ClusterAccess responding() {
+        return access.preferring(endpoint);
     }
 
     private Optional<String> resolve() throws InterruptedException {
@@ -227,16 +260,17 @@ ConnectionFinding.EmptyIssuer _,
 
     private boolean keys(V2Client client, String version) throws InterruptedException {
         begin();
-        ApiVersion api = ApiSearch.of(access).orElse(ApiVersion.V2);
+        // Every etcd since 3.0 serves v3, so its failure is the one to explain.
+        ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
         result = result.with(api);
         return switch (api) {
-            case V2 -> keysOfV2(client, version);
-            case V3 -> keysOfV3();
+            case V2 -> keysOfV2(client);
+            case V3 -> keysOfV3(version);
         };
     }
 
-    private boolean keysOfV3() throws InterruptedException {
-        ClusterAccess v3 = access.with(ApiVersion.V3);
+    private boolean keysOfV3(String version) throws InterruptedException {
+        ClusterAccess v3 = responding().with(ApiVersion.V3);
         try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
             var _ = client.confirm();
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
@@ -248,8 +282,21 @@ ConnectionFinding.EmptyIssuer _,
             begin();
             return failed(CheckStep.AUTH, stranger());
         } catch (EtcdException failure) {
-            return failed(CheckStep.KEYS, new ConnectionFinding.Other(Problem.of(failure)));
+            return failed(CheckStep.KEYS, v3Finding(failure, version));
         }
+    }
+
+    private ConnectionFinding v3Finding(EtcdException failure, String version) {
+        Problem problem = Problem.of(failure);
+        // A login needs a quorum, so there is no data to offer to a user with a password.
+        if (problem instanceof Problem.NoQuorum && access.credentials().isEmpty()) {
+            return new ConnectionFinding.NoQuorum();
+        }
+        boolean isBlocked = problem instanceof Problem.Unreachable
+                && failure instanceof UnavailableException unavailable
+                && Set.of(Attempt.Kind.BROKEN, Attempt.Kind.NOT_TRUSTED)
+                        .contains(unavailable.attempts().getFirst().kind());
+        return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(problem);
     }
 
     private ConnectionFinding stranger() {
@@ -264,7 +311,7 @@ ConnectionFinding.EmptyIssuer _,
     }
 
     /** The directory alone is asked for, without what is in it: it may hold a million keys. */
-    private boolean keysOfV2(V2Client client, String version) throws InterruptedException {
+    private boolean keysOfV2(V2Client client) throws InterruptedException {
         try {
             String start = access.startToAsk();
             RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));
@@ -277,7 +324,6 @@ ConnectionFinding.EmptyIssuer _,
                 }
             }
             return switch (reply.status()) {
-                case NOT_FOUND -> failed(CheckStep.KEYS, new ConnectionFinding.V2Off(version));
                 case UNAUTHORIZED, FORBIDDEN -> {
                     passed(CheckStep.KEYS, "v2");
                     begin();
@@ -301,15 +347,16 @@ ConnectionFinding.EmptyIssuer _,
 
     private void members() throws InterruptedException {
         begin();
-        ClusterAccess found = access.with(result.api().orElse(ApiVersion.V2));
+        ClusterAccess found = responding().with(result.api().orElse(ApiVersion.V2));
         try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
             List<Member> members =
                     client.members().value().stream().limit(MOST_MEMBERS).toList();
             String answering = client.stats().value().id();
             List<ConnectionFinding.Elsewhere> elsewhere =
-                    new AdvertisedUrls(access, client).elsewhere(members, answering);
+                    new AdvertisedUrls(found, client).elsewhere(members, answering);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
-            if (elsewhere.isEmpty()) {
+            // A member that is down at an address that the user entered needs no mapping.
+            if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {
                 tell(

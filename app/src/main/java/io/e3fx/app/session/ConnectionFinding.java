@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import java.util.Map;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.Instant;
@@ -50,8 +51,14 @@ public sealed interface ConnectionFinding {
     /** Something answers, but not as etcd does. */
     record NotEtcd(String details) implements ConnectionFinding {}
 
-    /** It is etcd, with the v2 API switched off or gone. */
-    record V2Off(String version) implements ConnectionFinding {}
+    /** etcd responds to HTTP/1, but not to gRPC, as behind a proxy without HTTP/2. */
+    record NoGrpc(String version) implements ConnectionFinding {}
+
+    /** None of several addresses leads to etcd; what is wrong with each, in their order. */
+    record NoAddress(Map<Endpoint, ConnectionFinding> findings) implements ConnectionFinding {}
+
+    /** Members respond without a quorum, so only their own data can be read. */
+    record NoQuorum() implements ConnectionFinding {}
 
     /** The cluster wants a user, or refuses the list of its members. */
     record NeedsUser() implements ConnectionFinding {}

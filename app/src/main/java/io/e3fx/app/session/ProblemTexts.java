@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
@@ -45,6 +46,12 @@ public final class ProblemTexts implements Function<Problem, String> {
 
     /** The client treats gRPC's UNAVAILABLE like a member that is down, but some members say why they are unavailable. */
     private String unreachable(String details) {
+        if (details.contains(FailureText.NO_HTTP2)) {
+            return texts.get("problem.noHttp2");
+        }
+        if (details.contains(FailureText.EMPTY_ISSUER)) {
+            return texts.get("check.emptyIssuer");
+        }
         Matcher reason = V3_MESSAGE.matcher(details);
         String message = reason.find() ? reason.group() : "";
         return NextStep.of(message)

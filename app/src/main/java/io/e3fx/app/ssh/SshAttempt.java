@@ -29,18 +29,43 @@ final class SshAttempt {
     /** Stops ssh when the app's end of the pipe closes, even after SIGKILL: {@code ssh -N} ignores its input. */
     private static final String WATCHDOG = "trap '' INT HUP; read -r line; kill \"$1\"; rm -r \"$2\"";
 
+    /** Options of ssh_config(5) that would break the tunnel. Those that decide how to log in stay the user's. */
+    private static final List<String> OVERRIDES = List.of(
+            // An older ssh rejects some of the others. This replaces the user's own list, so it must match everything.
+            "IgnoreUnknown=*",
+            "ServerAliveInterval=10",
+            "ServerAliveCountMax=3",
+            // A shared connection or a background process would outlive this one, and with it the forwarding.
+            "ControlPath=none",
+            "ForkAfterAuthentication=no",
+            // It would clear -D, too.
+            "ClearAllForwardings=no",
+            // A LocalForward of the user's configuration may be in use by a terminal.
+            "ExitOnForwardFailure=no",
+            // It would close a quiet watch.
+            "ChannelTimeout=none",
+            "RemoteCommand=none",
+            "RequestTTY=no",
+            "Tunnel=no",
+            // The output is parsed.
+            "LogLevel=INFO",
+            "LogVerbose=none");
+
     private final List<String> program;
     private final SshHost host;
     private final SshPrompt.Handler prompts;
     private final Consumer<InetSocketAddress> onReady;
     private final String readyLine = "ready-" + UUID.randomUUID();
 
-    /** The output of ssh; an absent line is its end. */
-    private final BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>();
-
     private final List<String> lastLines = new ArrayList<>();
     private boolean hasPrompted;
     private boolean isReady;
+
+    /**
+     * Whether {@code AddressFamily inet6} has kept ssh from listening on 127.0.0.1. That option is not overridden at once,
+     * because {@code inet} is what makes some hosts reachable.
+     */
+    private boolean needsIpv4;
 
     /** {@code onReady} receives the address of the SOCKS proxy after the login. */
     SshAttempt(List<String> program, SshHost host, SshPrompt.Handler prompts, Consumer<InetSocketAddress> onReady) {
@@ -57,6 +82,12 @@ final class SshAttempt {
 
     /** Blocks for as long as the tunnel is up. */
     SshFailure run() throws InterruptedException {
+        SshFailure failure = runOnce();
+        return needsIpv4 && !isReady ? runOnce() : failure;
+    }
+
+    private SshFailure runOnce() throws InterruptedException {
+        lastLines.clear();
         try {
             if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
                 return run(Optional.empty());
@@ -86,8 +117,9 @@ final class SshAttempt {
                 watchdog = Optional.of(
                         new ProcessBuilder("sh", "-c", WATCHDOG, "sh", Long.toString(ssh.pid()), directory).start());
             }
-            Thread.ofPlatform().daemon().name("ssh-output").start(() -> read(ssh));
-            return follow(socks, askpass);
+            BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>();
+            Thread.ofPlatform().daemon().name("ssh-output").start(() -> read(ssh, output));
+            return follow(output, socks, askpass);
         } finally {
             List<ProcessHandle> children = ssh.descendants().toList();
             ssh.destroy();
@@ -99,17 +131,12 @@ final class SshAttempt {
     private List<String> command(InetSocketAddress socks, boolean canPrompt) {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("-N", "-D", socks.getHostString() + ":" + socks.getPort()));
-        List<String> options = List.of(
-                "ServerAliveInterval=10",
-                "ServerAliveCountMax=3",
-                // A shared connection would outlive this process, and with it the forwarding.
-                "ControlPath=none",
-                // A LocalForward of the user's configuration may be in use by a terminal.
-                "ExitOnForwardFailure=no",
-                "LogLevel=INFO",
-                // Runs after the login, when the port is open.
-                "PermitLocalCommand=yes",
-                "LocalCommand=echo " + readyLine);
+        List<String> options = new ArrayList<>(OVERRIDES);
+        // Runs after the login, when the port is open.
+        options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
+        if (needsIpv4) {
+            options.add("AddressFamily=any");
+        }
         options.forEach(option -> command.addAll(List.of("-o", option)));
         if (!canPrompt) {
             command.addAll(List.of("-o", "BatchMode=yes"));
@@ -118,7 +145,7 @@ final class SshAttempt {
         return command;
     }
 
-    private SshFailure follow(InetSocketAddress socks, Optional<Askpass> askpass)
+    private SshFailure follow(BlockingQueue<Optional<String>> output, InetSocketAddress socks, Optional<Askpass> askpass)
             throws IOException, InterruptedException {
         while (true) {
             Optional<String> next =
@@ -143,6 +170,9 @@ final class SshAttempt {
             } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
                 // With StrictHostKeyChecking=no, ssh would go on.
                 return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
+            } else if (line.contains("getaddrinfo(" + socks.getHostString() + ")") && !needsIpv4 && !isReady) {
+                needsIpv4 = true;
+                return new SshFailure(host, Kind.DISCONNECTED, line);
             } else if (line.endsWith("cannot listen to port: " + socks.getPort())) {
                 return new SshFailure(host, Kind.DISCONNECTED, line);
             } else if (!line.isEmpty() && !line.startsWith("channel ")) {
@@ -169,7 +199,8 @@ final class SshAttempt {
         return reply.isPresent();
     }
 
-    private void read(Process ssh) {
+    /** An absent line is the end of the output. */
+    private static void read(Process ssh, BlockingQueue<Optional<String>> output) {
         try (BufferedReader reader = ssh.inputReader(StandardCharsets.UTF_8)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 output.add(Optional.of(line));

@@ -21,6 +21,15 @@ class ConnectFormTest {
     }
 
     @Test
+    void addressWithoutSchemeUsesTlsIfTlsIsConfigured() throws Exception {
+        ConnectForm.Files tls = new ConnectForm.Files("", "", "", "", TlsFiles.Check.OFF);
+
+        ClusterAccess access = new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/').access();
+
+        assertThat(access.addressTexts()).containsExactly("https://a:1", "http://b:2");
+    }
+
+    @Test
     void aUserAMappingAndADirectoryToStartAtGoAlong() throws Exception {
         ClusterAccess access = new ConnectForm(
                         "h:1",

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -142,12 +143,42 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aServerWithoutV2IsToldItsVersion() throws Exception {
+    void namesAProxyThatForwardsOnlyHttp1() throws Exception {
         start(plain());
-        serve(Map.of("/v2/keys/", 404));
+        answer(Map.of(), "/version", "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
+
         CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
-        assertThat(result.failure()).contains(new ConnectionFinding.V2Off("3.4.23"));
+
+        assertThat(result.failure()).contains(new ConnectionFinding.NoGrpc("3.5.30"));
         assertThat(result.step(CheckStep.VERSION).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
+    }
+
+    @Test
+    void skipsAnAddressThatIsDown() throws Exception {
+        start(plain());
+        serve(Map.of());
+        Endpoint down = Endpoint.parse("127.0.0.1:" + FreePorts.next());
+
+        CheckResult result = check(ClusterAccess.of(List.of(down, endpoint("http"))));
+
+        assertThat(result.isUsable()).as("%s", result).isTrue();
+        assertThat(result.steps().values()).noneMatch(step -> step instanceof CheckResult.Step.Warned);
+    }
+
+    @Test
+    void reportsEachAddressIfNoneWorks() throws Exception {
+        start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
+        Endpoint down = Endpoint.parse("127.0.0.1:" + FreePorts.next());
+
+        CheckResult result = check(ClusterAccess.of(List.of(down, endpoint("https"))));
+
+        assertThat(result.step(CheckStep.TLS)).containsInstanceOf(CheckResult.Step.Failed.class);
+        assertThat(result.failure())
+                .contains(new ConnectionFinding.NoAddress(Map.of(
+                        down,
+                        new ConnectionFinding.Refused(down.authority()),
+                        endpoint("https"),
+                        new ConnectionFinding.Untrusted("CN=our test"))));
     }
 
     @Test
@@ -223,7 +254,7 @@ class ConnectionCheckTest {
     }
 
     private void serve(Map<String, Integer> statuses, String advertised) {
-        answer(statuses, "/version", "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}");
+        answer(statuses, "/version", "{\"etcdserver\":\"2.3.8\",\"etcdcluster\":\"2.3.0\"}");
         answer(statuses, "/v2/keys/", "");
         answer(
                 statuses,

@@ -22,6 +22,10 @@ public final class FailureText {
     public static final String EMPTY_ISSUER =
             "has an empty issuer name, which Java rejects: reissue it with a subject, such as CN=etcd";
 
+    /** The text for a server that responds to HTTP/2 in another protocol, or does not offer it in the TLS handshake. */
+    public static final String NO_HTTP2 =
+            "the server does not speak HTTP/2, which gRPC requires: it may be a proxy that forwards only HTTP/1";
+
     private FailureText() {}
 
     /** A failure in a few words, for people. */
@@ -33,6 +37,10 @@ public final class FailureText {
         }
         if (isEmptyIssuer(failure)) {
             return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
+        }
+        // The first bytes of an HTTP/1 response read as the length of a huge frame.
+        if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
+            return NO_HTTP2;
         }
         return switch (failure) {
             case HttpConnectTimeoutException _ -> "connection timed out";

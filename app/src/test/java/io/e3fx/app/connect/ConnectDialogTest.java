@@ -225,7 +225,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void aClusterThatNeedsAUserCanBeOpenedAllTheSame(FxRobot robot) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            byte[] body = "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}".getBytes();
+            byte[] body = "{\"etcdserver\":\"2.3.8\",\"etcdcluster\":\"2.3.0\"}".getBytes();
             boolean isVersion = exchange.getRequestURI().getPath().equals("/version");
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(isVersion ? 200 : 401, isVersion ? body.length : -1);

@@ -38,13 +38,15 @@ class NoQuorumIT extends V3Window {
     void showsTheMembersDataReadOnlyUntilTheQuorumIsBack() throws Exception {
         put("/app/who", "old");
         String peer = "http://127.0.0.1:" + FreePorts.next();
-        String added = Etcdctl.run(List.of("--endpoints=" + member.url(), "member", "add", "two", "--peer-urls=" + peer));
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
+        String added =
+                Etcdctl.run(List.of("--endpoints=" + member.url(), "member", "add", "two", "--peer-urls=" + peer));
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
 
         driver.robot().interact(() -> wiring.window().openRemote(access));
         KeyAccess keys = driver.workspace().cluster().access();
-        CompletableFuture<ReadResult> forPlans = CompletableFuture.supplyAsync(
-                () -> keys.read(Key.of("/app/who")), Thread::startVirtualThread);
+        CompletableFuture<ReadResult> forPlans =
+                CompletableFuture.supplyAsync(() -> keys.read(Key.of("/app/who")), Thread::startVirtualThread);
         assertThat(new ConnectionCheck(access, InstantSource.system(), _ -> {})
                         .run()
                         .failure())

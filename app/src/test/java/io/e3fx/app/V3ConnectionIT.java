@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import io.e3fx.app.session.ConnectionFinding;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Problem;
@@ -317,7 +317,9 @@ class V3ConnectionIT {
                         .failure())
                 .contains(new ConnectionFinding.EmptyIssuer());
         assertThatThrownBy(client::confirm).hasMessageContaining("the server certificate has an empty issuer");
-        assertThatThrownBy(new TlsFiles(Optional.of(files.file("server.crt")), Optional.empty(), Optional.empty())::context)
+        assertThatThrownBy(
+                        new TlsFiles(Optional.of(files.file("server.crt")), Optional.empty(), Optional.empty())
+                                ::context)
                 .hasMessageContaining("server.crt: the certificate has an empty issuer");
     }
 

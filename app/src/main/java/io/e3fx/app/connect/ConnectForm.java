@@ -243,7 +243,9 @@ public record ConnectForm(
                 throw new WrongException(Field.MAPPING, line);
             }
             try {
-                reachable.put(Endpoint.parse(line.substring(0, equals), tls.isConfigured()), Endpoint.parse(line.substring(equals + 1), tls.isConfigured()));
+                reachable.put(
+                        Endpoint.parse(line.substring(0, equals), tls.isConfigured()),
+                        Endpoint.parse(line.substring(equals + 1), tls.isConfigured()));
             } catch (IllegalArgumentException e) {
                 throw new WrongException(Field.MAPPING, String.valueOf(e.getMessage()));
             }

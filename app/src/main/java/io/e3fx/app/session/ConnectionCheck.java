@@ -1,9 +1,5 @@
 package io.e3fx.app.session;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.Map;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
@@ -28,8 +24,12 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -251,7 +251,7 @@ public final class ConnectionCheck {
                     case ConnectionFinding.Expired _,
                             ConnectionFinding.OtherName _,
                             ConnectionFinding.Untrusted _,
-ConnectionFinding.EmptyIssuer _,
+                            ConnectionFinding.EmptyIssuer _,
                             ConnectionFinding.ClientCertificate _ -> true;
                     default -> false;
                 };

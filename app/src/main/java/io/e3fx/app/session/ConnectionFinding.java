@@ -1,10 +1,10 @@
 package io.e3fx.app.session;
 
-import java.util.Map;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** What is wrong with a step of a {@link ConnectionCheck}, by what can be done about it. Immutable. */
 public sealed interface ConnectionFinding {

@@ -32,7 +32,8 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
             List<Result<MemberData>> results =
                     FanOut.poll(client.endpoints(), endpoint -> read(client.via(endpoint), access, cluster));
             return results.stream()
-                    .flatMap(result -> result instanceof Result.Done(MemberData data) ? Stream.of(data) : Stream.empty())
+                    .flatMap(
+                            result -> result instanceof Result.Done(MemberData data) ? Stream.of(data) : Stream.empty())
                     .max(Comparator.comparingLong(MemberData::revision))
                     .<Result<MemberData>>map(Result.Done::new)
                     .orElseGet(() -> results.stream()

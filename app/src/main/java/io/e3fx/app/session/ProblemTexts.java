@@ -1,9 +1,9 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.FailureText;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

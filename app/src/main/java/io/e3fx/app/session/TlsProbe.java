@@ -1,7 +1,7 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.session.MemberData;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
@@ -8,6 +7,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.MemberData;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.icons.Icon;

@@ -1,10 +1,10 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.session.MemberData;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.MemberData;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
@@ -79,7 +79,9 @@ final class StatusLine {
                             case STALE -> texts.get("status.stale", age(status));
                         });
         Optional<MemberData> memberData = workspace.get().memberData();
-        endpoint.setText(memberData.map(MemberData::endpoint).or(status::endpoint)
+        endpoint.setText(memberData
+                .map(MemberData::endpoint)
+                .or(status::endpoint)
                 .filter(_ -> !isSnapshot)
                 .map(from ->
                         texts.get("status.endpoint", workspace.get().cluster().memberName(from), from))
@@ -92,7 +94,9 @@ final class StatusLine {
                         .map(tunnel -> texts.get("status.viaSsh", text, tunnel.host()))
                         .orElse(text))
                 .orElse(""));
-        etcdIndex.setText(texts.get("status.etcdIndex", Texts.number(memberData.map(MemberData::revision).orElse(status.etcdIndex()))));
+        etcdIndex.setText(texts.get(
+                "status.etcdIndex",
+                Texts.number(memberData.map(MemberData::revision).orElse(status.etcdIndex()))));
         keys.setText(texts.get(
                 "status.keys", workspace.get().keys().treeProperty().get().keyCount()));
         int draftCount = workspace.get().editor().draftKeys().size();

@@ -1,7 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.MemberData;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.editor.DetailsView;
 import io.e3fx.app.editor.EditorViewModel;
@@ -27,6 +25,8 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.MemberData;
+import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.snapshot.SnapshotStrip;
 import io.e3fx.app.tabs.TabCommands;

@@ -145,7 +145,8 @@ final class SshAttempt {
         return command;
     }
 
-    private SshFailure follow(BlockingQueue<Optional<String>> output, InetSocketAddress socks, Optional<Askpass> askpass)
+    private SshFailure follow(
+            BlockingQueue<Optional<String>> output, InetSocketAddress socks, Optional<Askpass> askpass)
             throws IOException, InterruptedException {
         while (true) {
             Optional<String> next =

@@ -248,7 +248,9 @@ final class DuCommand implements Callable<Integer> {
         ClientOptions options =
                 ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
         TlsFiles files = tlsFiles();
-        return files.isConfigured() ? options.withTls(files.context()).withCertificateUser(files.commonName("")) : options;
+        return files.isConfigured()
+                ? options.withTls(files.context()).withCertificateUser(files.commonName(""))
+                : options;
     }
 
     private TlsFiles tlsFiles() {

@@ -26,7 +26,7 @@ class TlsOptionsTest {
             strings = {
                 "etcdctl --endpoints ADDRESS --cacert CA get k",
                 "etcdctl --endpoints ADDRESS --cacert CA endpoint status",
-                "ctl --endpoints ADDRESS --ca-file CA get k",
+                "ctl --endpoints ADDRESS --ca-file CA --debug get k",
                 "du --endpoints ADDRESS --cacert CA"
             })
     void addressWithoutSchemeUsesTlsIfTlsFilesAreGiven(String line) throws Exception {

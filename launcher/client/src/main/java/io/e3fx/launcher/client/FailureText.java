@@ -1,7 +1,5 @@
 package io.e3fx.launcher.client;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -9,7 +7,9 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Describes the failure of a connection in a few words. Stateless. */
@@ -59,9 +59,7 @@ public final class FailureText {
         if (text.contains("PKIX path")) {
             return "the server certificate is not signed by a trusted CA";
         }
-        return isClientCertificateRejected(failure)
-                ? "the server requires a valid client certificate"
-                : text;
+        return isClientCertificateRejected(failure) ? "the server requires a valid client certificate" : text;
     }
 
     /** Whether the server has sent an alert about the client's certificate. Java names its own alerts in the same words. */

@@ -1,8 +1,6 @@
 package io.e3fx.launcher.client.tls;
 
 import io.e3fx.launcher.client.FailureText;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +12,8 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,5 @@
 package io.e3fx.launcher.client.v3;
 
-import io.e3fx.messages.MemberListRequest;
-import io.e3fx.messages.RangeRequest;
-import io.e3fx.messages.TxnRequest;
-import java.util.Collections;
-import java.util.Map;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
@@ -18,7 +13,10 @@ import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.http.Relay;
 import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.messages.AuthenticateRequest;
+import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MessageJson;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.TxnRequest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -28,7 +26,9 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
@@ -188,7 +188,11 @@ final class GrpcTransport implements V3Transport {
         Duration timeout = Collections.min(List.of(limits.answerTimeout(), LEADER_CHECK_TIMEOUT));
         try {
             var _ = new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout))
-                    .ask(endpoint, V3Method.MEMBERS, MemberListRequest.getDefaultInstance(), Map.of("hasleader", "true"));
+                    .ask(
+                            endpoint,
+                            V3Method.MEMBERS,
+                            MemberListRequest.getDefaultInstance(),
+                            Map.of("hasleader", "true"));
         } catch (GrpcException rejection) {
             if (rejection.text().contains("no leader")) {
                 throw rejection;
@@ -202,7 +206,8 @@ final class GrpcTransport implements V3Transport {
         return token.map(value -> Map.of("token", value)).orElse(Map.of());
     }
 
-    private <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Map<String, String> metadata)
+    private <A extends Message> A ask(
+            Endpoint endpoint, V3Method<A> rpc, Message question, Map<String, String> metadata)
             throws IOException, GrpcException, InterruptedException {
         try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), metadata, limits.idleTimeout())) {
             A message = answer.next().orElseThrow(() -> new EOFException("the response has no message"));

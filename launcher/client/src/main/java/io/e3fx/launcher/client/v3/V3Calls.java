@@ -1,6 +1,5 @@
 package io.e3fx.launcher.client.v3;
 
-import io.e3fx.messages.TxnRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.ClientOptions;
@@ -17,6 +16,7 @@ import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.TxnRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -146,10 +146,13 @@ public final class V3Calls {
     private static Message serializable(Message request) {
         if (request instanceof TxnRequest txn) {
             TxnRequest.Builder ranges = txn.toBuilder();
-            ranges.getSuccessBuilderList().forEach(op -> op.getRequestRangeBuilder().setSerializable(true));
+            ranges.getSuccessBuilderList()
+                    .forEach(op -> op.getRequestRangeBuilder().setSerializable(true));
             return ranges.build();
         }
-        return request instanceof RangeRequest range ? range.toBuilder().setSerializable(true).build() : request;
+        return request instanceof RangeRequest range
+                ? range.toBuilder().setSerializable(true).build()
+                : request;
     }
 
     /** Opens a call that answers with a stream of messages; the caller closes it. */

@@ -64,9 +64,7 @@ final class V3Session implements AutoCloseable {
     /** Calls one member. */
     <A extends Message> A askAt(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().via(parse(endpoint))
-                .ask(method, request.build())
-                .value();
+        return calls().via(parse(endpoint)).ask(method, request.build()).value();
     }
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
